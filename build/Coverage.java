@@ -28,7 +28,7 @@ public final class Coverage {
           new Part("core", List.of("paxos")),
           new Part(
               "member", List.of("fabric/switchcontrol", "fabric/switchprogram", "fabric/fastpath")),
-          new Part("hosts", List.of("fabric/hosts")));
+          new Part("hosts", List.of("hosts")));
 
   private static final String CLASSES = "target/classes";
 

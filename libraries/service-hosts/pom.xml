@@ -32,7 +32,7 @@
     <resources>
       <resource>
         <directory>src/main/c</directory>
-        <targetPath>io/quorate/fabric/process/c</targetPath>
+        <targetPath>io/quorate/hosts/process/c</targetPath>
         <includes>
           <include>*.c</include>
           <include>*.h</include>
@@ -40,7 +40,7 @@
       </resource>
       <resource>
         <directory>../../build</directory>
-        <targetPath>io/quorate/fabric/process/c</targetPath>
+        <targetPath>io/quorate/hosts/process/c</targetPath>
         <includes>
           <include>clock-library</include>
         </includes>

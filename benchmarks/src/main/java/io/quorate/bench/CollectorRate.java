@@ -2,6 +2,7 @@ package io.quorate.bench;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
+import io.quorate.base.file.TextFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Workload;
@@ -10,7 +11,6 @@ import io.quorate.fabric.export.CollectorChannel;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.Statistic;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;

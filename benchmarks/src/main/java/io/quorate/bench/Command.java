@@ -1,14 +1,11 @@
 package io.quorate.bench;
 
-import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.ovs.topology.RunningProcess;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +33,6 @@ public final class Command {
     }
     return text;
   }
-
 
   /** Starts a program behind a launcher such as {@code taskset}, which may be empty. */
   public static Process start(
@@ -79,6 +75,4 @@ public final class Command {
     process.onExit().join();
     return new String(bytes, StandardCharsets.UTF_8).strip();
   }
-
-
 }

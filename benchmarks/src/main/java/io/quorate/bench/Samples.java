@@ -1,6 +1,6 @@
 package io.quorate.bench;
 
-import io.quorate.plot.Range;
+import io.quorate.cli.plot.Range;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

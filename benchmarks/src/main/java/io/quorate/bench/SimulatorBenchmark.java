@@ -1,8 +1,8 @@
 package io.quorate.bench;
 
-import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.sim.Simulator;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.time.EventTarget;
+import io.quorate.sim.Simulator;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;

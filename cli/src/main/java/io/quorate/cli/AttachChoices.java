@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.ovs.mininet.AttachedFabric;

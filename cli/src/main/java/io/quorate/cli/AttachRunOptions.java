@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.client.OfferedRate;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.server.ServiceSource;

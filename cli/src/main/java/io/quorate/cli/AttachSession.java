@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;

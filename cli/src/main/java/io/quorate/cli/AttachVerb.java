@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.ovs.edge.KernelSupport;
 import io.quorate.ovs.launch.Attachment;

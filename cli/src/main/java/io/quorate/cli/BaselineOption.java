@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.plan.FlowBook;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -24,7 +24,12 @@ final class CacheTraining {
 
   /** Packages whose classes only live runs need; a live run itself would need root. */
   private static final List<String> LIVE =
-      List.of("io/quorate/ovs/", "io/netty/channel/", "io/netty/buffer/", "io/netty/util/");
+      List.of(
+          "io/quorate/ovs/",
+          "io/quorate/openflow/",
+          "io/netty/channel/",
+          "io/netty/buffer/",
+          "io/netty/util/");
 
   /** Packages that a store's connections need, to clients and to other members. */
   private static final List<String> STORE =
@@ -41,8 +46,7 @@ final class CacheTraining {
           "io/quorate/fabric/controller/",
           "io/quorate/fabric/flow/",
           "io/quorate/fabric/switchapp/",
-          "io/quorate/ovs/openflow/",
-          "io/quorate/ovs/ovsdb/");
+          "io/quorate/openflow/");
 
   private static final int STORE_PUTS = 10_000;
 

@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Nearest;
 import io.quorate.check.Engine;
 import io.quorate.check.command.CheckSettings;
 import io.quorate.check.command.HistoryCheck;
@@ -11,8 +13,6 @@ import io.quorate.check.model.FailedTake;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Reading;
 import io.quorate.check.txn.Terms;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.server.ServiceSource;
 import java.io.File;
 import java.time.Duration;

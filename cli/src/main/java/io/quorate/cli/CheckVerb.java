@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.UncheckedIo;
+import io.quorate.base.file.BadFile;
 import io.quorate.check.Engine;
 import io.quorate.check.command.CheckResult;
 import io.quorate.check.command.CheckSettings;
 import io.quorate.check.knossos.Knossos;
 import io.quorate.check.report.Page;
-import io.quorate.fabric.file.BadFile;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ interface Checkable {
   /**
    * Checks what the verb would refuse before its run begins.
    *
-   * @throws io.quorate.fabric.file.BadFile with the first mistake
+   * @throws io.quorate.base.file.BadFile with the first mistake
    */
   void check();
 }

@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.collector.Collector;
 import io.quorate.fabric.collector.Estimate;
 import io.quorate.fabric.export.CaptureReader;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.Statistic;
 import io.quorate.fabric.export.Statistics;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.trace.SampleCapture;
 import io.quorate.ovs.sampling.CollectorSocket;
 import java.nio.file.Path;

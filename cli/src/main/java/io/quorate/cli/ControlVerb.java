@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.control.ovs.DriverConfig;
 import io.quorate.control.server.ControlConfig;
 import io.quorate.control.server.ControlServer;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.ConfigException;
 import java.io.UncheckedIOException;

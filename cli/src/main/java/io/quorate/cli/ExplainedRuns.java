@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.cause.SavedRun;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.YamlFile;
 import io.quorate.fabric.run.OtherVersionsRun;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
@@ -13,7 +13,7 @@ import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.shrink.FaultsNeeded;
+import io.quorate.sim.shrink.FaultsNeeded;
 import java.nio.file.Path;
 
 /** Opens runs for {@code explain} and {@code view}, with the faults that their failures need. */

@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.explore.Explored;
-import io.quorate.fabric.explore.Explorer;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
+import io.quorate.sim.explore.Explored;
+import io.quorate.sim.explore.Explorer;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;

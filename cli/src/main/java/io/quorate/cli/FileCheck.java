@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.Engine;
 import io.quorate.check.Recognition;
 import io.quorate.check.command.CannotCheck;
@@ -15,7 +16,6 @@ import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.model.Model;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.cause.SavedRun;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.ScenarioModels;

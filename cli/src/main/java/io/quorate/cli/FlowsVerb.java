@@ -1,13 +1,13 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Nearest;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Group;
 import io.quorate.fabric.flow.Meter;

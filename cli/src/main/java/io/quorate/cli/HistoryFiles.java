@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

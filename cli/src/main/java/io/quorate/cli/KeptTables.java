@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.FileErrors;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricSetting;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.fabric.pipeline.TablesFile;
 import io.quorate.fabric.plan.FlowBook;

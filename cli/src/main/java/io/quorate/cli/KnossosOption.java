@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.history.Declaration;
 import io.quorate.check.knossos.Knossos;
 import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.cause.SavedRun;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.run.ProvidedController;
 import io.quorate.fabric.run.RunResult;

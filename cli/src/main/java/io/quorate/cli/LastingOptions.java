@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.operations.server.ChangedFiles;
 import io.quorate.operations.server.FirstEnvironment;
 import io.quorate.ovs.server.HostOptions;

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.base.file.BadFile;
+import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.operations.service.LiveBackup;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.driver.Upkeep;
+import io.quorate.hosts.driver.Upkeep;
 import io.quorate.node.log.LogOptions;
 import io.quorate.operations.server.FirstFiles;
 import io.quorate.operations.service.LiveFabrics;

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.unit.SizeUnits;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.operations.agent.LastingFabric;
 import io.quorate.operations.data.DataFiles;
 import io.quorate.operations.data.DataFolder;

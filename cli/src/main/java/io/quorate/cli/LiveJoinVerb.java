@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Machines;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.operations.agent.Agent;

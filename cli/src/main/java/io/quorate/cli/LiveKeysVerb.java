@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.FileErrors;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Machine;
 import io.quorate.fabric.Machines;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.operations.machine.MachineKeys;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.operations.members.LiveRebuild;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.topology.LiveFabric;

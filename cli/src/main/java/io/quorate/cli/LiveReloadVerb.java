@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.YamlFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.file.YamlFile;
 import io.quorate.operations.members.LiveReload;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.topology.LiveFabric;

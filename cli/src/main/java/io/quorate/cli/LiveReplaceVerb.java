@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.members.MachineReplacement;

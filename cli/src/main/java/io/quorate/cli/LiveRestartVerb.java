@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.driver.RestartOrder;
+import io.quorate.base.file.BadFile;
+import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.operations.service.ReplayWait;
 import io.quorate.operations.service.RunningService;
 import io.quorate.operations.service.ServiceRescue;

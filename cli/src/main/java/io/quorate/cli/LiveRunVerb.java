@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.YamlFile;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Scenario;

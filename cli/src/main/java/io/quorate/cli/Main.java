@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.knossos.KnossosAbsent;
 import io.quorate.check.model.ModelMismatch;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
 import io.quorate.fabric.server.ModelFailure;
 import io.quorate.ovs.process.HeapKeeper;

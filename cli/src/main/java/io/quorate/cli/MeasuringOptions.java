@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.run.ProvidedController;
 import org.jspecify.annotations.Nullable;

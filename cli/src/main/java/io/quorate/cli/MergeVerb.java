@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.campaign.SavedSoak;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.SoakMerge;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;

@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Nearest;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.network.Network;
-import io.quorate.fabric.network.PacketPath;
-import io.quorate.fabric.network.PathTracer;
+import io.quorate.sim.network.Network;
+import io.quorate.sim.network.PacketPath;
+import io.quorate.sim.network.PathTracer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

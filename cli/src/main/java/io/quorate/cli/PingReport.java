@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.network.PingAll;
 import io.quorate.fabric.reach.Difference;
 import io.quorate.fabric.reach.Reachability;
 import io.quorate.fabric.report.Document;
+import io.quorate.sim.network.PingAll;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

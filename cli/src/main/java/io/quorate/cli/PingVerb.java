@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.network.PingAll;
 import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
+import io.quorate.sim.network.PingAll;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

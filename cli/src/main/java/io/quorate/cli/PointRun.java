@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.sweep.Driver;
-import io.quorate.sweep.PlannedRun;
-import io.quorate.sweep.Sample;
+import io.quorate.cli.sweep.Driver;
+import io.quorate.cli.sweep.PlannedRun;
+import io.quorate.cli.sweep.Sample;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

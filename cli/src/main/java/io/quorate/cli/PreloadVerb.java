@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.fabric.process.PreloadedLibrary;
-import io.quorate.fabric.process.ProcessLimits;
-import io.quorate.fabric.process.ServerFailure;
-import io.quorate.fabric.process.StartOptions;
+import io.quorate.hosts.process.PreloadedLibrary;
+import io.quorate.hosts.process.ProcessLimits;
+import io.quorate.hosts.process.ServerFailure;
+import io.quorate.hosts.process.StartOptions;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

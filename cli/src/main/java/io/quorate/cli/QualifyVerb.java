@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.AtomicFile;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.process.ServerFailure;
-import io.quorate.fabric.process.StartScript;
-import io.quorate.fabric.qualify.Recording;
-import io.quorate.fabric.qualify.Verdict;
+import io.quorate.base.file.BadFile;
+import io.quorate.hosts.process.ServerFailure;
+import io.quorate.hosts.process.StartScript;
+import io.quorate.hosts.qualify.Recording;
+import io.quorate.hosts.qualify.Verdict;
 import io.quorate.operations.qualify.Enclosure;
 import io.quorate.operations.qualify.RealLab;
 import io.quorate.ovs.port.PortException;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.ovs.port.PortKind;
 import java.util.Locale;
 import picocli.CommandLine.Option;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

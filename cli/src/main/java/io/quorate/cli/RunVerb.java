@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Sampling;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.run.ProvidedController;

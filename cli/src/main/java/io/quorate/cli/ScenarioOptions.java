@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Units;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricSetting;
@@ -13,8 +15,6 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.ReachabilityCheck;
 import io.quorate.fabric.plan.RoundTrips;
@@ -23,7 +23,7 @@ import io.quorate.fabric.run.ProvidedController;
 import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.server.ServiceSource;
-import io.quorate.fabric.swarm.DrawnServers;
+import io.quorate.sim.swarm.DrawnServers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

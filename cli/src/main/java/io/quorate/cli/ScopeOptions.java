@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.explore.Allowance;
-import io.quorate.fabric.explore.GroupSettings.Feature;
-import io.quorate.fabric.explore.NamedScope;
-import io.quorate.fabric.explore.SearchScope;
+import io.quorate.sim.explore.Allowance;
+import io.quorate.sim.explore.GroupSettings.Feature;
+import io.quorate.sim.explore.NamedScope;
+import io.quorate.sim.explore.SearchScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.operations.server.ImageScript;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.OwnFiles;

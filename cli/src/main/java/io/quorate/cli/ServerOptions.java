@@ -1,15 +1,15 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Units;
-import io.quorate.fabric.process.ServerProgram;
 import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.SavedServer;
 import io.quorate.fabric.script.RequestScript;
+import io.quorate.hosts.process.ServerProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Units;
-import io.quorate.fabric.process.StartOptions;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Units;
+import io.quorate.hosts.process.StartOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.unit.SizeUnits;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.driver.HostSetup;
-import io.quorate.fabric.hosts.driver.RequestId;
-import io.quorate.fabric.hosts.driver.Upkeep;
-import io.quorate.fabric.process.StartOptions;
+import io.quorate.hosts.driver.HostSetup;
+import io.quorate.hosts.driver.RequestId;
+import io.quorate.hosts.driver.Upkeep;
+import io.quorate.hosts.process.StartOptions;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.OwnFiles;
 import java.util.List;

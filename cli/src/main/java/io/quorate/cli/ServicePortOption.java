@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import picocli.CommandLine.Option;
 
 /** The port of a server that runs without a fabric file. */

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

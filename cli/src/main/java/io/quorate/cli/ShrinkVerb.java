@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.fault.Disturbances;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
@@ -14,11 +14,11 @@ import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.SavedServer;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.SimulatedReport;
-import io.quorate.fabric.shrink.FaultsNeeded;
-import io.quorate.fabric.shrink.Shrinker;
-import io.quorate.fabric.shrink.Shrunk;
 import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.LiveScenario;
+import io.quorate.sim.shrink.FaultsNeeded;
+import io.quorate.sim.shrink.Shrinker;
+import io.quorate.sim.shrink.Shrunk;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

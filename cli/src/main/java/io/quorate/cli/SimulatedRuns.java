@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.export.DatagramSink;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.RunLines;

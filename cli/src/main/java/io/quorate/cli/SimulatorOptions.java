@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
@@ -7,7 +8,6 @@ import io.quorate.fabric.app.OwnProtocol;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.server.ServiceSource;
 import java.nio.file.Path;
 import java.util.ArrayList;

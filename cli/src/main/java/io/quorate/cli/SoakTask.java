@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.base.random.TextDigest;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.campaign.SavedSoak;
 import io.quorate.fabric.campaign.SoakPart;
-import io.quorate.fabric.random.TextDigest;
 import io.quorate.fabric.scenario.ProgramVersion;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.campaign.RemoteSoak;
 import io.quorate.fabric.campaign.SavedSoak;
 import io.quorate.fabric.campaign.SeedRange;
@@ -8,7 +9,6 @@ import io.quorate.fabric.campaign.SoakPart;
 import io.quorate.fabric.campaign.SoakProgress;
 import io.quorate.fabric.campaign.SoakReport;
 import io.quorate.fabric.campaign.SoakSummary;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;

@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.UncheckedIo;
+import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.campaign.RemoteSoak;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.SoakPart;
-import io.quorate.fabric.file.BadFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;

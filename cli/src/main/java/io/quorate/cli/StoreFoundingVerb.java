@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.FileErrors;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.node.NodeConfig;
 import io.quorate.store.StoreConfig;
 import io.quorate.store.access.Access;

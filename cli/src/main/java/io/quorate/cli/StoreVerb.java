@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
 import io.quorate.store.flags.EtcdFlags;

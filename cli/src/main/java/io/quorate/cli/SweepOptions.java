@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.cli.sweep.Driver;
+import io.quorate.cli.sweep.Experiment;
+import io.quorate.cli.sweep.Grid;
+import io.quorate.cli.sweep.Variable;
 import io.quorate.fabric.app.WorkloadText;
 import io.quorate.fabric.campaign.SeedRange;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.sweep.Driver;
-import io.quorate.sweep.Experiment;
-import io.quorate.sweep.Grid;
-import io.quorate.sweep.Variable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
+import io.quorate.cli.sweep.Driver;
+import io.quorate.cli.sweep.Experiment;
+import io.quorate.cli.sweep.Grid;
+import io.quorate.cli.sweep.PlannedRun;
+import io.quorate.cli.sweep.PointCommands;
+import io.quorate.cli.sweep.Sample;
 import io.quorate.fabric.report.Line;
 import io.quorate.ovs.run.LiveRunDirectory;
-import io.quorate.sweep.Driver;
-import io.quorate.sweep.Experiment;
-import io.quorate.sweep.Grid;
-import io.quorate.sweep.PlannedRun;
-import io.quorate.sweep.PointCommands;
-import io.quorate.sweep.Sample;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

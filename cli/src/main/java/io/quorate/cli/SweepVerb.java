@@ -1,17 +1,17 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.cli.sweep.Experiment;
+import io.quorate.cli.sweep.Grid;
+import io.quorate.cli.sweep.Results;
+import io.quorate.cli.sweep.Sample;
+import io.quorate.cli.sweep.SweepFiles;
+import io.quorate.cli.sweep.SweepSummary;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Columns;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.run.ProvidedController;
-import io.quorate.sweep.Experiment;
-import io.quorate.sweep.Grid;
-import io.quorate.sweep.Results;
-import io.quorate.sweep.Sample;
-import io.quorate.sweep.SweepFiles;
-import io.quorate.sweep.SweepSummary;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

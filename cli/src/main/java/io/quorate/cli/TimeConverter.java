@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.Units;
+import io.quorate.base.file.Units;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

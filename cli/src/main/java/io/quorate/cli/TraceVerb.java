@@ -2,11 +2,11 @@ package io.quorate.cli;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Nearest;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.trace.PerfettoWriter;

@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Nearest;
 import io.quorate.check.txn.KeyOrder;
 import io.quorate.check.txn.Level;
 import io.quorate.check.txn.Terms;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Nearest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

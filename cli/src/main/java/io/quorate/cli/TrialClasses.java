@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.app.Application;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.server.ServiceSource;
 import io.quorate.testkit.origin.TestCall;

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.unit.SizeUnits;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.PeerOptions;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.udp.ConfigReloader;
 import io.quorate.trunk.udp.RelayConfig;

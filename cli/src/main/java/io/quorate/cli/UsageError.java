@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.file.Nearest;
+import io.quorate.base.file.Nearest;
 import java.util.Collection;
 import java.util.List;
 import picocli.CommandLine;

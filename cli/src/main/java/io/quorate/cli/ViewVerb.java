@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.FileErrors;
+import io.quorate.base.file.BadFile;
 import io.quorate.check.report.Page;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.SavedRun;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.view.RunPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;

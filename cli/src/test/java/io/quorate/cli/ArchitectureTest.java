@@ -25,6 +25,9 @@ final class ArchitectureTest {
   private static final String CORE = "io.quorate.paxos..";
   private static final String CHECK = "io.quorate.check..";
   private static final String FABRIC = "io.quorate.fabric..";
+  private static final String HOSTS = "io.quorate.hosts..";
+  private static final String SIM = "io.quorate.sim..";
+  private static final String OPENFLOW = "io.quorate.openflow..";
   private static final String NODE = "io.quorate.node..";
   private static final String OVS = "io.quorate.ovs..";
   private static final String CLI = "io.quorate.cli..";
@@ -85,7 +88,7 @@ final class ArchitectureTest {
         .resideInAPackage("io.quorate.paxos." + name)
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage(corePackages(others))
+        .resideInAnyPackage(packages("paxos.", others))
         .orShould()
         .dependOnClassesThat(named("io.quorate.paxos.Replica"))
         .check(OURS);
@@ -99,16 +102,18 @@ final class ArchitectureTest {
     "site, log driver step",
     "votes, site log driver step",
     "states, site log driver step",
-    "views, votes site log driver step",
-    "feed, views states votes site log driver step",
-    "packetfeed, feed views states votes site log driver step",
-    "stepfeed, feed views states votes site log driver step",
-    "supervision, stepfeed feed views states votes site log driver step"
+    "audit, votes site log driver step",
+    "feed, audit states votes site log driver step",
+    "packetfeed, feed audit states votes site log driver step",
+    "stepfeed, feed audit states votes site log driver step",
+    "supervision, stepfeed feed audit states votes site log driver step"
   })
   void aLayerOfTheHostsKnowsOnlyThoseBelowIt(String name, String below) {
-    String hosts = "io.quorate.fabric.hosts.";
+    String hosts = "io.quorate.hosts.";
     String[] allowed =
-        Stream.of((name + " " + below).split(" ")).map(hosts::concat).toArray(String[]::new);
+        Stream.of((name + " stream process qualify " + below).split(" "))
+            .map(hosts::concat)
+            .toArray(String[]::new);
     noClasses()
         .that()
         .resideInAPackage(hosts + name)
@@ -119,7 +124,7 @@ final class ArchitectureTest {
 
   @Test
   void onlyTheCoreUsesItsInternalPackages() {
-    String[] internal = corePackages("state consensus membership catchup restart replica");
+    String[] internal = packages("paxos.", "state consensus membership catchup restart replica");
     classes()
         .that()
         .resideInAnyPackage(internal)
@@ -143,8 +148,8 @@ final class ArchitectureTest {
         .check(OURS);
   }
 
-  private static String[] corePackages(String names) {
-    return Stream.of(names.split(" ")).map("io.quorate.paxos."::concat).toArray(String[]::new);
+  private static String[] packages(String prefix, String names) {
+    return Stream.of(names.split(" ")).map(("io.quorate." + prefix)::concat).toArray(String[]::new);
   }
 
   @Test
@@ -154,7 +159,7 @@ final class ArchitectureTest {
         .resideInAPackage(CHECK)
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage(CORE, FABRIC, NODE, OVS, CLI)
+        .resideInAnyPackage(CORE, FABRIC, HOSTS, SIM, NODE, OVS, OPENFLOW, CLI)
         .check(OURS);
   }
 
@@ -167,24 +172,53 @@ final class ArchitectureTest {
             CHECK,
             "io.quorate.fabric.collector",
             "io.quorate.fabric.export",
-            "io.quorate.ovs.openflow",
-            "io.quorate.ovs.ovsdb")
+            "io.quorate.openflow",
+            "io.quorate.openflow.ovsdb")
         .should()
         .dependOnClassesThat()
-        .haveNameMatching("io.quorate.fabric.file.(ConfigFile|Entry|Fields|ProgramLine|YamlFile)")
+        .haveNameMatching("io.quorate.base.file.(ConfigFile|Entry|Fields|ProgramLine|YamlFile)")
         .check(OURS);
   }
 
-  /** Seals are part of the fabric, in the package in which they were released. */
   @Test
   void theFabricKnowsNeitherTheBridgeNorTheCommandLine() {
     noClasses()
         .that()
-        .resideInAPackage(FABRIC)
+        .resideInAnyPackage(FABRIC, HOSTS, SIM)
         .should()
-        .dependOnClassesThat(
-            resideInAnyPackage(OVS, CLI, "picocli..")
-                .and(not(resideInAPackage("io.quorate.ovs.auth"))))
+        .dependOnClassesThat()
+        .resideInAnyPackage(OVS, OPENFLOW, CLI, "picocli..")
+        .check(OURS);
+  }
+
+  /** These parts share a module with the code that uses them, and must not know that code. */
+  @ParameterizedTest
+  @CsvSource({
+    "fabric.app fabric.auth fabric.breach fabric.client fabric.fastpath fabric.observe fabric.operate fabric.script fabric.server fabric.switchcontrol fabric.switchprogram fabric.tally fabric.time fabric.trace spi, fabric.cause fabric.measure fabric.report fabric.scenario fabric.traffic fabric.verdict fabric.view",
+    "trunk.log trunk.pem trunk.socket, trunk trunk.config trunk.loop trunk.tls trunk.udp trunk.wire",
+    "store.http, store store.access store.keys store.machine store.rpc store.service",
+    "cli.plot, cli cli.sweep fabric",
+    "cli.sweep, cli",
+    "simulations.store, simulations.control control",
+  })
+  void aPartKnowsNothingOfItsUsers(String parts, String users) {
+    noClasses()
+        .that()
+        .resideInAnyPackage(packages("", parts))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(packages("", users))
+        .check(OURS);
+  }
+
+  @Test
+  void onlyTheAdaptersKnowTheOptionalClientsOfStores() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(packages("control.", "redis zookeeper"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("redis.clients..", "org.apache.zookeeper..")
         .check(OURS);
   }
 
@@ -225,7 +259,7 @@ final class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            "io.quorate.fabric.sim..",
+            "io.quorate.sim..",
             "io.quorate.fabric.run..",
             "io.quorate.fabric.campaign..",
             CLI,
@@ -261,7 +295,7 @@ final class ArchitectureTest {
         .that()
         .resideInAnyPackage(
             "io.quorate.fabric.app..",
-            "io.quorate.fabric.random..",
+            "io.quorate.base.random..",
             "io.quorate.fabric.time..",
             "io.quorate.fabric.flow..",
             "io.quorate.fabric.operate..",
@@ -272,7 +306,7 @@ final class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            "io.quorate.fabric.sim..",
+            "io.quorate.sim..",
             "io.quorate.fabric.run..",
             "io.quorate.fabric.observe..",
             "io.quorate.fabric.campaign..")
@@ -307,7 +341,7 @@ final class ArchitectureTest {
             "java.nio.channels..",
             "java.nio.file..",
             "io.quorate.store",
-            "io.quorate.net.http",
+            "io.quorate.store.http",
             "io.quorate.store.rpc",
             "io.quorate.store.service",
             "io.quorate.store.transfer")
@@ -318,7 +352,7 @@ final class ArchitectureTest {
   void theFabricOpensNoSockets() {
     noClasses()
         .that()
-        .resideInAPackage(FABRIC)
+        .resideInAnyPackage(FABRIC, HOSTS, SIM)
         .should()
         .dependOnClassesThat(
             resideInAnyPackage("java.net..", "java.nio.channels..")

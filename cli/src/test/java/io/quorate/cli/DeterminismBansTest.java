@@ -31,12 +31,21 @@ final class DeterminismBansTest {
    * Code that must do the same thing on every machine; campaigns, which run many of it, need not.
    */
   private static final DescribedPredicate<JavaClass> DETERMINISTIC =
-      resideInAnyPackage("io.quorate.paxos..", "io.quorate.fabric..")
+      resideInAnyPackage(
+              "io.quorate.paxos..",
+              "io.quorate.fabric..",
+              "io.quorate.hosts..",
+              "io.quorate.sim..",
+              "io.quorate.base.file",
+              "io.quorate.base.index",
+              "io.quorate.base.program",
+              "io.quorate.base.random")
+          .and(DescribedPredicate.not(resideInAPackage("io.quorate.fabric.auth")))
           .and(DescribedPredicate.not(resideInAPackage("io.quorate.fabric.campaign..")))
-          .and(DescribedPredicate.not(resideInAPackage("io.quorate.fabric.process")))
+          .and(DescribedPredicate.not(resideInAPackage("io.quorate.hosts.process")))
           .or(resideInAnyPackage(MainClasses.STORE_LOGIC))
           .or(resideInAnyPackage(MainClasses.CONTROL_LOGIC))
-          .or(resideInAPackage("io.quorate.control.sim.."))
+          .or(resideInAPackage("io.quorate.simulations.control.."))
           .as("classes of the core, the simulator, and the logic of store and controller");
 
   /**
@@ -114,7 +123,7 @@ final class DeterminismBansTest {
     noClasses()
         .that(DETERMINISTIC)
         .and() // It must find cycles among objects, and never iterates over its map.
-        .doNotHaveFullyQualifiedName("io.quorate.fabric.explore.Fingerprint")
+        .doNotHaveFullyQualifiedName("io.quorate.sim.explore.Fingerprint")
         .should()
         .dependOnClassesThat(
             named(

@@ -3,8 +3,8 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.explore.Explorer;
-import io.quorate.fabric.explore.SearchScope;
+import io.quorate.sim.explore.Explorer;
+import io.quorate.sim.explore.SearchScope;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import java.nio.file.Path;

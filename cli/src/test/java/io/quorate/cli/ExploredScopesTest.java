@@ -3,8 +3,8 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.quorate.fabric.explore.NamedScope;
-import io.quorate.fabric.explore.Situation;
+import io.quorate.sim.explore.NamedScope;
+import io.quorate.sim.explore.Situation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

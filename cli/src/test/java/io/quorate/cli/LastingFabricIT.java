@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.ReservedPorts;
+import io.quorate.hosts.driver.HostSetup;
 import io.quorate.operations.data.WatchdogProcess;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.FabricProcesses;

@@ -27,10 +27,7 @@ final class LibrariesTest {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
   private static final List<String> NO_LIBRARIES =
-      List.of(
-          "cli",
-          "operations", "simulations", "examples",
-          "benchmarks");
+      List.of("cli", "operations", "simulations", "examples", "benchmarks");
 
   private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
   private static final Pattern REVISION = Pattern.compile("<revision>(.*?)</revision>");
@@ -45,7 +42,10 @@ final class LibrariesTest {
   private static final Pattern TYPE_IN_CODE = Pattern.compile("(?:[`.(]|= |new )([A-Z]\\w+)");
 
   /**
-   * Offered types that share their simple name with another, and that the manual shows. {@code Event} is also an input of a replica, and {@code Verdict} what a switch's program says of a frame. {@code Group} is the term of both OpenFlow and replication. {@code Store} is both the key-value store and what a switch app remembers.
+   * Offered types that share their simple name with another, and that the manual shows. {@code
+   * Event} is also an input of a replica, and {@code Verdict} what a switch's program says of a
+   * frame. {@code Group} is the term of both OpenFlow and replication. {@code Store} is both the
+   * key-value store and what a switch app remembers.
    */
   private static final Set<String> SHARED_NAMES = Set.of("Event", "Verdict", "Group", "Store");
 
@@ -126,7 +126,10 @@ final class LibrariesTest {
 
     for (Path root : sources.roots()) {
       try (Stream<Path> files = Files.walk(root)) {
-        assertThat(publicTypes(files.filter(each -> each.toString().contains("/quorate/fabric/"))))
+        assertThat(
+                publicTypes(
+                    files.filter(
+                        each -> each.toString().matches(".*/quorate/(fabric|hosts|sim)/.*"))))
             .noneMatch(each -> named.contains(typeName(each)));
       }
     }

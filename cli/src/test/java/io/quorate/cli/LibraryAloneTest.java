@@ -66,7 +66,6 @@ final class LibraryAloneTest {
     assertThat(artifacts(library)).noneMatch(each -> each.contains("yaml"));
   }
 
-
   /** The library and the artifacts that its POM passes on, followed through our own modules. */
   private static Set<String> artifacts(String library) throws IOException {
     Set<String> all = new TreeSet<>(Set.of(library));

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.hosts.step.Revision;
-import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fixture.Programs;
+import io.quorate.hosts.process.PreloadedLibrary;
+import io.quorate.hosts.step.Revision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.file.TextFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.KeptLogs;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fixture.Patience;
+import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.service.JoinedStatus;
 import io.quorate.operations.service.RunningService;

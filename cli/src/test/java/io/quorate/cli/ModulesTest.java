@@ -60,7 +60,8 @@ final class ModulesTest {
       all.put(module, declarations(module).map(each -> each.group(1)).toList());
     }
     for (Map.Entry<String, Path> module : modules().entrySet()) {
-      if (module.getValue().startsWith(ROOT.resolve("libraries")) && !module.getKey().matches("paxos-node|testkit")) {
+      if (module.getValue().startsWith(ROOT.resolve("libraries"))
+          && !module.getKey().matches("paxos-node|testkit")) {
         assertThat(below(module.getKey(), all)).as(module.getKey()).doesNotContain("fabric-model");
       }
     }
@@ -130,6 +131,25 @@ final class ModulesTest {
       }
     }
     assertThat(packages).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void theArchitectureSaysWhichModuleHasAPackageOfTheFabric() throws IOException {
+    String page = Files.readString(ROOT.resolve("ARCHITECTURE.md"));
+    for (Map.Entry<String, Path> module : modules().entrySet()) {
+      Path fabric = module.getValue().resolve("src/main/java/io/quorate/fabric");
+      if (Files.exists(fabric) && !module.getKey().equals("fabric-model")) {
+        String row =
+            page.lines()
+                .filter(each -> each.startsWith("| `" + module.getKey() + "` |"))
+                .toList()
+                .getLast();
+        try (Stream<Path> files = Files.list(fabric)) {
+          assertThat(files.filter(Files::isDirectory))
+              .allMatch(each -> row.contains("`" + each.getFileName() + "`"));
+        }
+      }
+    }
   }
 
   /** What passed once passes always: new schedules are for campaigns, not for whoever builds. */

@@ -51,7 +51,7 @@ final class PackageCyclesTest {
   void noCycleOfTheServiceHostsHasMoreThanTwentyClasses() {
     Map<String, Set<String>> uses = new TreeMap<>();
     for (JavaClass type : MainClasses.OURS) {
-      if (packageOf(type).matches("fabric[.](hosts.*|process|qualify|stream)")) {
+      if (packageOf(type).matches("hosts.*")) {
         Set<String> used = uses.computeIfAbsent(fileOf(type), _ -> new TreeSet<>());
         type.getDirectDependenciesFromSelf()
             .forEach(each -> used.add(fileOf(each.getTargetClass())));

@@ -2,14 +2,14 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.plot.Axis;
-import io.quorate.plot.Curve;
-import io.quorate.plot.Mark;
-import io.quorate.plot.Plot;
-import io.quorate.plot.Point;
-import io.quorate.plot.Range;
-import io.quorate.plot.Scale;
-import io.quorate.plot.Stroke;
+import io.quorate.cli.plot.Axis;
+import io.quorate.cli.plot.Curve;
+import io.quorate.cli.plot.Mark;
+import io.quorate.cli.plot.Plot;
+import io.quorate.cli.plot.Point;
+import io.quorate.cli.plot.Range;
+import io.quorate.cli.plot.Scale;
+import io.quorate.cli.plot.Stroke;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.qualify.Recording;
 import io.quorate.fixture.OutsideTmp;
 import io.quorate.fixture.Programs;
+import io.quorate.hosts.qualify.Recording;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Path;

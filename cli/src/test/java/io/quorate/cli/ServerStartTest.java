@@ -2,8 +2,8 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fixture.Till;
+import io.quorate.hosts.process.PreloadedLibrary;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -37,7 +37,8 @@ final class SparedTest {
   void someDrawRefersToEveryConstant() throws IOException {
     Set<Spared> unused = EnumSet.allOf(Spared.class);
     for (String module :
-        List.of("libraries/fabric-model", "fabric-sim", "ovs-bridge", "services/operations", "cli")) {
+        List.of(
+            "libraries/fabric-model", "fabric-sim", "ovs-bridge", "services/operations", "cli")) {
       try (Stream<Path> files = Files.walk(Invocation.ROOT.resolve(module + "/src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           USE.matcher(Files.readString(file))

@@ -3,8 +3,8 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Machines;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fixture.Patience;
 import io.quorate.operations.machine.MachineKeys;
 import io.quorate.ovs.KeptLogs;

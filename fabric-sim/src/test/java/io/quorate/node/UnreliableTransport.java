@@ -1,12 +1,12 @@
 package io.quorate.node;
 
-import io.quorate.fabric.nodes.SimulatedLoop;
-import io.quorate.fabric.nodes.SimulatedTransport;
 import io.quorate.node.engine.Formats;
 import io.quorate.node.peers.FrameCodec;
 import io.quorate.node.peers.NodeFrame;
 import io.quorate.node.spi.Parcel;
 import io.quorate.node.spi.Transport;
+import io.quorate.sim.nodes.SimulatedLoop;
+import io.quorate.sim.nodes.SimulatedTransport;
 import io.quorate.trunk.config.Address;
 import java.util.Arrays;
 import java.util.Map;

@@ -2,17 +2,17 @@ package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricBuilder;
-import io.quorate.fabric.nodes.NodeNetwork;
-import io.quorate.fabric.nodes.SimulatedEnvironment;
-import io.quorate.fabric.nodes.SimulatedLoop;
-import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.sim.HostNode;
-import io.quorate.fabric.sim.Simulator;
 import io.quorate.node.log.MemoryDisk;
 import io.quorate.node.peers.NodeFrame;
 import io.quorate.paxos.machine.StateMachine;
+import io.quorate.sim.HostNode;
+import io.quorate.sim.Simulator;
+import io.quorate.sim.nodes.NodeNetwork;
+import io.quorate.sim.nodes.SimulatedEnvironment;
+import io.quorate.sim.nodes.SimulatedLoop;
 import io.quorate.trunk.config.Address;
 import java.time.Duration;
 import java.util.ArrayList;

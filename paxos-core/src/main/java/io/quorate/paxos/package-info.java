@@ -12,7 +12,8 @@
  * replica} (routing, clients), {@code restart}, {@code catchup} and {@code membership}, {@code
  * consensus} (the paper; start there), and {@code state}.
  *
- * <p>Offered to programs, except for {@code BatchFormat}, {@code ConfigurationFormat}, {@code Configurations}, {@code QuorumSystem} and {@code Routine}.
+ * <p>Offered to programs, except for {@code BatchFormat}, {@code ConfigurationFormat}, {@code
+ * Configurations}, {@code QuorumSystem} and {@code Routine}.
  */
 @NullMarked
 package io.quorate.paxos;

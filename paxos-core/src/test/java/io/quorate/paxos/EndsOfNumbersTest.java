@@ -1,5 +1,4 @@
 package io.quorate.paxos;
-import io.quorate.paxos.message.MessageSizes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import io.quorate.paxos.cluster.Cluster;
 import io.quorate.paxos.cluster.Setup;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
+import io.quorate.paxos.message.MessageSizes;
 import io.quorate.paxos.message.SnapshotName;
 import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.Decoder;

@@ -5,7 +5,7 @@ import io.quorate.base.disk.UncheckedIo;
 import io.quorate.bench.Command;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.operations.agent.LastingFabric;
 import io.quorate.operations.data.WatchdogProcess;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -14,10 +14,8 @@ import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchRequest;
-import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
-import io.quorate.ovs.topology.PortType;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.ovs.topology.Wait;
@@ -64,7 +62,6 @@ final class Testbed implements AutoCloseable {
             LiveFabric.up(
                 FabricFile.read(file), file, options.withRoot(root).withLinks(LinkMode.DIRECT)));
   }
-
 
   /** Has a checkout's {@code quorate live up} build a fabric and start its processes. */
   static Testbed launch(Path checkout, Path file, Path folder, List<String> options) {

@@ -5,13 +5,9 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.SplittableRandom;
 
 /** Counts commands. */
 final class Counter implements StreamingStateMachine {
-
 
   private long count;
 
@@ -20,7 +16,6 @@ final class Counter implements StreamingStateMachine {
     count++;
     return query(command);
   }
-
 
   @Override
   public byte[] query(byte[] question) {

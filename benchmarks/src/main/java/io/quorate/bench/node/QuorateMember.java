@@ -6,11 +6,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.TrunkConfig;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 
 /** A node with its default settings. */
 final class QuorateMember implements Member {
@@ -43,5 +39,4 @@ final class QuorateMember implements Member {
   public void handOver() {
     var _ = group.transferLeadership(1);
   }
-
 }

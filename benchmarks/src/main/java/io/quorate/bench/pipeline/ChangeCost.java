@@ -1,5 +1,6 @@
 package io.quorate.bench.pipeline;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.bench.Samples;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
@@ -9,7 +10,6 @@ import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Output;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.controller.UpdateOrder;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.packet.Dhcp;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.MacAddress;

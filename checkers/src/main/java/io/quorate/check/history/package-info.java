@@ -25,7 +25,9 @@
  * gzipped. Clients have numbers. Events of a named process, such as {@code :nemesis}, are
  * annotations.
  *
- * <p>Internal: may change in any version, except for {@code Annotation}, {@code Call}, {@code Event}, {@code EventType}, {@code History}, {@code HistoryRecorder}, {@code Operation}, {@code Outcome} and {@code Tagged}, which are offered to programs.
+ * <p>Internal: may change in any version, except for {@code Annotation}, {@code Call}, {@code
+ * Event}, {@code EventType}, {@code History}, {@code HistoryRecorder}, {@code Operation}, {@code
+ * Outcome} and {@code Tagged}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.check.history;

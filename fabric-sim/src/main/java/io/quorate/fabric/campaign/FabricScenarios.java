@@ -1,18 +1,18 @@
 package io.quorate.fabric.campaign;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.nemesis.Coverage;
-import io.quorate.fabric.nemesis.Nemesis;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Rehearsal;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.swarm.DrawnServers;
 import io.quorate.paxos.Durability;
+import io.quorate.sim.nemesis.Coverage;
+import io.quorate.sim.nemesis.Nemesis;
+import io.quorate.sim.swarm.DrawnServers;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.SequencedMap;

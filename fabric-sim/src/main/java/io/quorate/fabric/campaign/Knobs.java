@@ -1,5 +1,6 @@
 package io.quorate.fabric.campaign;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.GroupLimits;
 import io.quorate.fabric.Host;
@@ -13,15 +14,14 @@ import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.plan.RoundTrips;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.swarm.DrawnServers;
-import io.quorate.fabric.swarm.Swarm;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.Lease;
 import io.quorate.paxos.Quorums;
 import io.quorate.paxos.machine.KeyValueMachine;
+import io.quorate.sim.swarm.DrawnServers;
+import io.quorate.sim.swarm.Swarm;
 
 /**
  * Turns the knobs of a scenario by its seed: constants that somebody chose once, and with which

@@ -1,5 +1,6 @@
 package io.quorate.fabric.campaign;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
@@ -10,12 +11,11 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.scenario.DiskTolerance;
-import io.quorate.fabric.swarm.DrawnServers;
-import io.quorate.fabric.swarm.Swarm;
 import io.quorate.paxos.Durability;
+import io.quorate.sim.swarm.DrawnServers;
+import io.quorate.sim.swarm.Swarm;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.quorate.fabric.campaign;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricBuilder;
 import io.quorate.fabric.Latency;
@@ -12,14 +14,12 @@ import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.nodes.ClusterContext;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.scenario.DiskTolerance;
 import io.quorate.fabric.scenario.Spared;
-import io.quorate.fabric.swarm.Swarm;
 import io.quorate.paxos.Durability;
+import io.quorate.sim.nodes.ClusterContext;
+import io.quorate.sim.swarm.Swarm;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

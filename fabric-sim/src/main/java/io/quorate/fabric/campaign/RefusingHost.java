@@ -1,5 +1,6 @@
 package io.quorate.fabric.campaign;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Application;
@@ -9,13 +10,12 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.hosts.ServiceHosts;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.simhosts.RefusedWrites;
-import io.quorate.fabric.swarm.DrawnServers;
-import io.quorate.fabric.swarm.HostFaults;
-import io.quorate.fabric.swarm.RefusalFaults;
+import io.quorate.hosts.ServiceHosts;
+import io.quorate.sim.hosts.RefusedWrites;
+import io.quorate.sim.swarm.DrawnServers;
+import io.quorate.sim.swarm.HostFaults;
+import io.quorate.sim.swarm.RefusalFaults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;

@@ -1,10 +1,10 @@
 package io.quorate.fabric.campaign;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,12 +1,12 @@
 package io.quorate.fabric.campaign;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.FrameHarm;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.scenario.ServiceBound;
 import io.quorate.fabric.scenario.Spared;

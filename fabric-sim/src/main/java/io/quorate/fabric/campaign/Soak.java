@@ -1,7 +1,7 @@
 package io.quorate.fabric.campaign;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.campaign;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

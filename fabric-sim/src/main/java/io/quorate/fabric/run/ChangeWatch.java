@@ -1,13 +1,13 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.sim.SimulatedInstance;
-import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.trace.TraceDigest;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceLog;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
+import io.quorate.sim.SimulatedInstance;
+import io.quorate.sim.Simulator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

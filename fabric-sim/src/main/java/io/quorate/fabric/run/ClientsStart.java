@@ -1,11 +1,11 @@
 package io.quorate.fabric.run;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.fault.Fault;
-import io.quorate.fabric.hosts.supervision.HostStatus;
-import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.sim.SimulatedInstance;
+import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.sim.SimulatedInstance;
 import java.util.List;
 import java.util.Map;
 

@@ -5,11 +5,11 @@ import static io.quorate.fabric.report.Line.object;
 import static io.quorate.fabric.report.RunLines.ms;
 
 import io.quorate.fabric.measure.MeasuredLines;
-import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.switchprogram.ProgramCounters;
+import io.quorate.sim.real.RealCopies;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

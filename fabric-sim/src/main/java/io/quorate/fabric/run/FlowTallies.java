@@ -1,9 +1,9 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.flow.FlowEntry;
-import io.quorate.fabric.sim.SimulatedFabric;
-import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fabric.tally.SwitchTally;
+import io.quorate.sim.SimulatedFabric;
+import io.quorate.sim.SwitchNode;
 import java.util.ArrayList;
 import java.util.List;
 

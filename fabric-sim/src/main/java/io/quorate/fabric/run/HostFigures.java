@@ -2,11 +2,11 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.fault.ServerHabit;
-import io.quorate.fabric.hosts.driver.HostEvent.Kind;
-import io.quorate.fabric.hosts.supervision.HostStatus.State;
-import io.quorate.fabric.simhosts.ClockedHosts;
-import io.quorate.fabric.simhosts.HostsRun;
-import io.quorate.fabric.simhosts.StreamsRun;
+import io.quorate.hosts.driver.HostEvent.Kind;
+import io.quorate.hosts.supervision.HostStatus.State;
+import io.quorate.sim.hosts.ClockedHosts;
+import io.quorate.sim.hosts.HostsRun;
+import io.quorate.sim.hosts.StreamsRun;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

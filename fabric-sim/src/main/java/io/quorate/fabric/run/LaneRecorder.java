@@ -1,13 +1,13 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.link.DropReason;
-import io.quorate.fabric.sim.Cable;
-import io.quorate.fabric.sim.Lane;
-import io.quorate.fabric.sim.Simulator;
-import io.quorate.fabric.sim.Tap;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.RecordedLabels;
 import io.quorate.fabric.trace.TraceDigest;
+import io.quorate.sim.Cable;
+import io.quorate.sim.Lane;
+import io.quorate.sim.Simulator;
+import io.quorate.sim.Tap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.fault.GroupRoles;
-import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Configuration;
+import io.quorate.sim.SimulatedInstance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;

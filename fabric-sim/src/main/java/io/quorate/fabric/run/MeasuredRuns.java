@@ -1,8 +1,8 @@
 package io.quorate.fabric.run;
 
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import io.quorate.fabric.app.OwnMachine;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.YamlFile;
 import io.quorate.fabric.measure.Load;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.measure.Measurement;

@@ -1,6 +1,5 @@
 package io.quorate.fabric.run;
 
-import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.fabric.trace.RecordedLabels;
@@ -13,6 +12,7 @@ import io.quorate.paxos.Replica;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.LogReader;
 import io.quorate.paxos.store.StoreRecord;
+import io.quorate.sim.SimulatedInstance;
 import io.quorate.spi.Traceable;
 import java.util.ArrayDeque;
 import java.util.Iterator;

@@ -1,20 +1,20 @@
 package io.quorate.fabric.run;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.controller.Controller;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Flow;
-import io.quorate.fabric.network.Network;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.reach.AddressSpaces;
 import io.quorate.fabric.reach.Difference;
 import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
-import io.quorate.fabric.sim.FaultInjection;
-import io.quorate.fabric.sim.HostNode;
-import io.quorate.fabric.sim.SwitchNode;
+import io.quorate.sim.FaultInjection;
+import io.quorate.sim.HostNode;
+import io.quorate.sim.SwitchNode;
+import io.quorate.sim.network.Network;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

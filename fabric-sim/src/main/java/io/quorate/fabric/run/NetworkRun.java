@@ -1,5 +1,6 @@
 package io.quorate.fabric.run;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Sampling;
@@ -9,14 +10,13 @@ import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.measure.MeasureOptions;
-import io.quorate.fabric.network.Network;
 import io.quorate.fabric.observe.Violation;
-import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.sim.ControllerListener.Message;
-import io.quorate.fabric.sim.FaultInjection;
-import io.quorate.fabric.sim.SimulatedLosses;
-import io.quorate.fabric.sim.SimulatedSampling;
-import io.quorate.fabric.sim.Simulator;
+import io.quorate.sim.ControllerListener.Message;
+import io.quorate.sim.FaultInjection;
+import io.quorate.sim.SimulatedLosses;
+import io.quorate.sim.SimulatedSampling;
+import io.quorate.sim.Simulator;
+import io.quorate.sim.network.Network;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

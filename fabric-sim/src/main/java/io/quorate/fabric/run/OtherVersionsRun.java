@@ -1,6 +1,6 @@
 package io.quorate.fabric.run;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.scenario.ProgramVersion;
 
 /**

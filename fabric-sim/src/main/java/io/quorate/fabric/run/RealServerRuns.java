@@ -1,5 +1,6 @@
 package io.quorate.fabric.run;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.text.Printable;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.Outcome;
@@ -11,12 +12,11 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.process.StartScript;
-import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.script.ScriptLine;
+import io.quorate.hosts.process.StartScript;
+import io.quorate.sim.real.RealCopies;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,10 @@
 package io.quorate.fabric.run;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
@@ -9,11 +14,6 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.client.KeyValueRequests;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.script.ScriptLine;
 import io.quorate.fabric.server.DnsZone;
 import java.util.List;

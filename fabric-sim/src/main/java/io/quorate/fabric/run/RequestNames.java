@@ -1,18 +1,18 @@
 package io.quorate.fabric.run;
 
-import io.quorate.fabric.hosts.step.JoinedDatagrams;
-import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.server.DuplicateRequestCache;
-import io.quorate.fabric.stream.Joined;
-import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceLog;
+import io.quorate.hosts.step.JoinedDatagrams;
+import io.quorate.hosts.step.Step;
+import io.quorate.hosts.stream.Joined;
+import io.quorate.hosts.stream.Segment;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;

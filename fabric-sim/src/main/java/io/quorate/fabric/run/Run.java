@@ -25,7 +25,7 @@ public final class Run {
    * run is a violation too, so that the run's records are kept.
    *
    * @param budget for the check of the history
-   * @throws io.quorate.fabric.file.BadFile if a flow in the fabric file is wrong, or a real server
+   * @throws io.quorate.base.file.BadFile if a flow in the fabric file is wrong, or a real server
    *     cannot start
    * @throws UncheckedIOException if an output cannot be written
    */

@@ -1,5 +1,6 @@
 package io.quorate.fabric.run;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
@@ -19,33 +20,32 @@ import io.quorate.fabric.fault.GroupRoles;
 import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.invariant.RecoverySilence;
 import io.quorate.fabric.link.DropReason;
-import io.quorate.fabric.network.Network;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
-import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.real.RealCopies;
-import io.quorate.fabric.sim.Cable;
-import io.quorate.fabric.sim.FabricNode;
-import io.quorate.fabric.sim.FaultInjection;
-import io.quorate.fabric.sim.FaultWatcher;
-import io.quorate.fabric.sim.HostNode;
-import io.quorate.fabric.sim.Lane;
-import io.quorate.fabric.sim.ProcessOptions;
-import io.quorate.fabric.sim.SimulatedController;
-import io.quorate.fabric.sim.SimulatedFabric;
-import io.quorate.fabric.sim.SimulatedSampling;
-import io.quorate.fabric.sim.Simulator;
-import io.quorate.fabric.sim.WallClocks;
-import io.quorate.fabric.simhosts.Setbacks;
 import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TraceDigest;
 import io.quorate.fabric.trace.TraceLog;
+import io.quorate.sim.Cable;
+import io.quorate.sim.FabricNode;
+import io.quorate.sim.FaultInjection;
+import io.quorate.sim.FaultWatcher;
+import io.quorate.sim.HostNode;
+import io.quorate.sim.Lane;
+import io.quorate.sim.ProcessOptions;
+import io.quorate.sim.SimulatedController;
+import io.quorate.sim.SimulatedFabric;
+import io.quorate.sim.SimulatedSampling;
+import io.quorate.sim.Simulator;
+import io.quorate.sim.WallClocks;
+import io.quorate.sim.hosts.Setbacks;
+import io.quorate.sim.invariant.RecoverySilence;
+import io.quorate.sim.network.Network;
+import io.quorate.sim.real.RealCopies;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.Traceable;
 import java.util.ArrayList;
@@ -111,7 +111,7 @@ final class RunContext {
   private byte @Nullable [] wrongReply;
 
   /**
-   * @throws io.quorate.fabric.file.BadFile if a flow in the fabric file is wrong
+   * @throws io.quorate.base.file.BadFile if a flow in the fabric file is wrong
    */
   RunContext(Scenario given, Outputs outputs) {
     this.scenario = Disturbed.without(given);
@@ -190,7 +190,6 @@ final class RunContext {
         ? ProcessOptions.PLAIN
         : ProcessOptions.of(scenario.seed());
   }
-
 
   Set<ServerHabit> habits() {
     Application application = scenario.application();

@@ -1,6 +1,10 @@
 package io.quorate.fabric.run;
 
 import io.quorate.base.disk.StagedDirectory;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Application;
@@ -9,10 +13,6 @@ import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.PlayedFaults;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.YamlFile;
 import io.quorate.fabric.measure.RequestsFile;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.report.Report;
@@ -265,7 +265,6 @@ public final class RunDirectory implements AutoCloseable {
    * @param version of the program that ran it, {@link ProgramVersion#FIRST} if it names none
    */
   public record Recorded(Scenario scenario, String digest, String version) {
-
 
     /** False if another version made the run, which may have given another result. */
     public boolean isOfThisVersion() {

@@ -186,7 +186,7 @@ public record RunResult(
   /**
    * Returns this run of the scenario with another warm-up than the first tenth of the load.
    *
-   * @throws io.quorate.fabric.file.BadFile unless the warm-up is shorter than the scenario
+   * @throws io.quorate.base.file.BadFile unless the warm-up is shorter than the scenario
    */
   public RunResult withWarmUp(Scenario scenario, Duration warmUp) {
     MeasureOptions options = new MeasureOptions(warmUp.toNanos(), measuring.intervalNs());
@@ -196,7 +196,7 @@ public record RunResult(
   /**
    * Returns this run of the scenario with its answers counted in intervals of this length.
    *
-   * @throws io.quorate.fabric.file.BadFile if that makes more than 10,000 intervals
+   * @throws io.quorate.base.file.BadFile if that makes more than 10,000 intervals
    */
   public RunResult withInterval(Scenario scenario, Duration interval) {
     MeasureOptions options = new MeasureOptions(measuring.warmUpNs(), interval.toNanos());

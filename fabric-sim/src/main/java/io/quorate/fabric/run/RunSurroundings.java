@@ -4,13 +4,13 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.sim.FaultInjection;
-import io.quorate.fabric.sim.SimulatedFabric;
-import io.quorate.fabric.sim.Simulator;
-import io.quorate.fabric.sim.WallClocks;
-import io.quorate.fabric.simhosts.Setbacks;
-import io.quorate.fabric.simhosts.Surroundings;
+import io.quorate.hosts.step.Step;
+import io.quorate.sim.FaultInjection;
+import io.quorate.sim.SimulatedFabric;
+import io.quorate.sim.Simulator;
+import io.quorate.sim.WallClocks;
+import io.quorate.sim.hosts.Setbacks;
+import io.quorate.sim.hosts.Surroundings;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -85,7 +85,6 @@ record RunSurroundings(RunContext run) implements Surroundings {
   public boolean isUndisturbed() {
     return run.isUndisturbed();
   }
-
 
   @Override
   public long loadEndNs() {

@@ -2,10 +2,10 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.Costs;
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.plan.RoundTrips;
-import io.quorate.fabric.sim.HostNode;
-import io.quorate.fabric.sim.ServedPort;
+import io.quorate.hosts.feed.Feed;
+import io.quorate.sim.HostNode;
+import io.quorate.sim.ServedPort;
 import java.util.Objects;
 import java.util.stream.Stream;
 

@@ -1,14 +1,14 @@
 package io.quorate.fabric.run;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.client.OfferedRate;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.scenario.LivenessBound;
-import io.quorate.fabric.swarm.Swarm;
+import io.quorate.sim.swarm.Swarm;
 
 /**
  * Everything that decides a run. The same scenario gives the same run, to the last bit, on every
@@ -33,7 +33,7 @@ public record Scenario(
   private static final long UNKNOWN_TIMEOUTS_NS = 10_000_000_000L;
 
   /**
-   * @throws io.quorate.fabric.file.BadFile if the workload has a rate that cannot be offered
+   * @throws io.quorate.base.file.BadFile if the workload has a rate that cannot be offered
    */
   public Scenario {
     OfferedRate.requirePossible(workload, fabric.services().size(), application, durationNs);

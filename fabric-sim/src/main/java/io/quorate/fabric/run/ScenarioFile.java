@@ -1,5 +1,8 @@
 package io.quorate.fabric.run;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Application;
@@ -13,9 +16,6 @@ import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.fabric.server.ServiceSource;

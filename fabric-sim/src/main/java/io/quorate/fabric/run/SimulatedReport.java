@@ -3,11 +3,11 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.report.Line.object;
 import static io.quorate.fabric.report.RunLines.ms;
 
+import io.quorate.base.file.Units;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.PlayedFaults;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.report.IgnoredSettings;
 import io.quorate.fabric.report.IgnoredSettings.Circumstance;

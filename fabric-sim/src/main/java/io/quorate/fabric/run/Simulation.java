@@ -2,7 +2,7 @@ package io.quorate.fabric.run;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.breach.Breach;
-import io.quorate.fabric.sim.Simulator;
+import io.quorate.sim.Simulator;
 
 /** What a {@link RunLoop} runs: switches with Paxos, nodes, or a plain network. */
 interface Simulation extends AutoCloseable {

@@ -14,7 +14,9 @@
  * maximum client timeouts and, with service hosts, 10 reply timeouts. Many clients get more time,
  * and so do the habits {@code own} and {@code slow-looks}.
  *
- * <p>Internal: may change in any version, except for {@code FailOvers}, {@code Figure}, {@code Outputs}, {@code Progress}, {@code Run}, {@code RunDirectory}, {@code RunResult}, {@code Scenario} and {@code ServiceVerdict}, which are offered to programs.
+ * <p>Internal: may change in any version, except for {@code FailOvers}, {@code Figure}, {@code
+ * Outputs}, {@code Progress}, {@code Run}, {@code RunDirectory}, {@code RunResult}, {@code
+ * Scenario} and {@code ServiceVerdict}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.run;

@@ -2,13 +2,13 @@ package io.quorate.fabric.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.ServerHabit;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fixture.Rounds;
 import java.nio.charset.StandardCharsets;

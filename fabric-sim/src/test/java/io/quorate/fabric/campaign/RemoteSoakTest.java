@@ -2,7 +2,7 @@ package io.quorate.fabric.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.random.SeededRandom;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult.Outcome;
 import java.util.ArrayList;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
-import io.quorate.fabric.sim.HostCount;
-import io.quorate.fabric.sim.TestLan;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
+import io.quorate.sim.HostCount;
+import io.quorate.sim.TestLan;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.quorate.fabric.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.sim.TestLan;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
@@ -10,6 +9,7 @@ import io.quorate.paxos.message.Message;
 import io.quorate.paxos.message.Message.Refusal;
 import io.quorate.paxos.message.Message.Refusal.Reason;
 import io.quorate.paxos.wire.Decoded;
+import io.quorate.sim.TestLan;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

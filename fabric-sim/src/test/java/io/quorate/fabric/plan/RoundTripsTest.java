@@ -2,12 +2,12 @@ package io.quorate.fabric.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.Knobs;
-import io.quorate.fabric.file.TextFile;
 import org.junit.jupiter.api.Test;
 
 final class RoundTripsTest {

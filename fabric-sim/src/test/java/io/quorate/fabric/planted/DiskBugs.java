@@ -42,7 +42,7 @@ final class DiskBugs {
                   "hosts-served-again-after-a-lost-disk",
                   "A member that lost its disk sends its service hosts the packets that it fetches again.")
               .in(
-                  "fabric/hosts/log/OrderedPackets",
+                  "hosts/log/OrderedPackets",
                   "if (position.isBefore(log.next()) || follow(entry)) {",
                   "if (position.isBefore(log.next()) ? add(recent.decide(entry, output::count)) : follow(entry)) {"));
 

@@ -3,8 +3,8 @@ package io.quorate.fabric.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.TestFabrics;
-import io.quorate.fabric.explore.NamedScope;
-import io.quorate.fabric.explore.VoteTrial;
+import io.quorate.sim.explore.NamedScope;
+import io.quorate.sim.explore.VoteTrial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

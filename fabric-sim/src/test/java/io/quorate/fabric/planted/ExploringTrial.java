@@ -2,12 +2,12 @@ package io.quorate.fabric.planted;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.cause.CauseText;
-import io.quorate.fabric.explore.Allowance;
-import io.quorate.fabric.explore.Explored;
-import io.quorate.fabric.explore.Explorer;
-import io.quorate.fabric.explore.NamedScope;
-import io.quorate.fabric.explore.SearchScope;
-import io.quorate.fabric.explore.ShortestRun;
+import io.quorate.sim.explore.Allowance;
+import io.quorate.sim.explore.Explored;
+import io.quorate.sim.explore.Explorer;
+import io.quorate.sim.explore.NamedScope;
+import io.quorate.sim.explore.SearchScope;
+import io.quorate.sim.explore.ShortestRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

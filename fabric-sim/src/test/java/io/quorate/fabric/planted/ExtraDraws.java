@@ -1,6 +1,6 @@
 package io.quorate.fabric.planted;
 
-import io.quorate.fabric.random.SeededRandom;
+import io.quorate.base.random.SeededRandom;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -11,7 +11,7 @@ final class ExtraDraws {
   /** The places at which a single extra draw is tried. */
   static final int PLACES = 10;
 
-  private static final String GENERATOR = "fabric/random/SeededRandom";
+  private static final String GENERATOR = "base/random/SeededRandom";
 
   private ExtraDraws() {}
 

@@ -82,7 +82,8 @@ public final class Mutant extends ClassLoader {
   }
 
   private static boolean isCoreOrSimulator(String name) {
-    return name.startsWith("io.quorate.paxos.") || name.startsWith("io.quorate.fabric.");
+    return name.matches(
+        "io[.]quorate[.](paxos|fabric|hosts|sim|base[.](file|index|program|random))[.].*");
   }
 
   private static String source(String file) {

@@ -1,5 +1,6 @@
 package io.quorate.fabric.planted;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
@@ -10,7 +11,6 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;

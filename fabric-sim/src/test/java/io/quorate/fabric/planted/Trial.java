@@ -15,7 +15,7 @@ import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.swarm.DrawnServers;
+import io.quorate.sim.swarm.DrawnServers;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

@@ -13,14 +13,14 @@ final class VoteBugs {
                   "overdue-reply-needs-no-majority",
                   "After a reply timeout, the client gets the reply of a host that has answered.")
               .in(
-                  "fabric/hosts/votes/ReplyVotes",
+                  "hosts/votes/ReplyVotes",
                   "each.hosts.cardinality() >= site.quorumOf(poll.viewSize)",
                   "each.hosts.cardinality() >= site.quorumOf(poll.viewSize) || isOverdue(poll)"),
           named(
                   "unchecked-state-copied",
                   "A server that cannot show the majority's reply is saved like any other.")
               .in(
-                  "fabric/hosts/views/Audit",
+                  "hosts/audit/Audit",
                   "if (site.isUnchecked) { return 0;",
                   "if (true) { return 0;"));
 

@@ -6,13 +6,13 @@ import static io.quorate.fabric.run.StarNetwork.VOLATILE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.TextFile;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

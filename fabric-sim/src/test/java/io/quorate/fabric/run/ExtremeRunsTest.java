@@ -3,11 +3,11 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.TestFabrics;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fixture.Rounds;
 import java.util.ArrayList;
 import java.util.List;

@@ -145,7 +145,8 @@ class OfferedRateStoriesTest {
     RunResult result = run(above);
 
     assertThat(measured(scenario(fabric, "kv:rate=3000,reads=0", 1_000)).isOverloaded()).isFalse();
-    assertThat(SimulatedReport.of(above, result).text()).contains("the service's answers fell behind the offer");
+    assertThat(SimulatedReport.of(above, result).text())
+        .contains("the service's answers fell behind the offer");
     // The leader reads 10,000 messages a second: each request, and two votes for each answer.
     assertThat(result.measurement(above).answersPerSecond())
         .isCloseTo((10_000 - 3_700) / 2.0, withinPercentage(3));

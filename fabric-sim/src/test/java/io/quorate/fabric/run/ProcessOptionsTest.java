@@ -3,7 +3,7 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.sim.SwitchNode;
+import io.quorate.sim.SwitchNode;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;

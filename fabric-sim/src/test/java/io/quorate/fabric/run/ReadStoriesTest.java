@@ -67,7 +67,7 @@ class ReadStoriesTest {
 
   /** The fabric with leases, without them. */
   private static String indexed() {
-    return io.quorate.fabric.file.TextFile.read(
+    return io.quorate.base.file.TextFile.read(
             TestFabrics.root().resolve("fabrics/" + LEASES + ".yaml"))
         .text()
         .replace("reads: lease", "reads: index")

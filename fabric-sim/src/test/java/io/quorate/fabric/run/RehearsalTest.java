@@ -12,7 +12,7 @@ import io.quorate.fabric.campaign.SeedRun;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.sim.Excuse;
+import io.quorate.sim.Excuse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

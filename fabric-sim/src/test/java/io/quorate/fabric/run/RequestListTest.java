@@ -3,13 +3,13 @@ package io.quorate.fabric.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

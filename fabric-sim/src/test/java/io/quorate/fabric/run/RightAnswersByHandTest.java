@@ -6,6 +6,7 @@ import static io.quorate.fabric.run.StarNetwork.VOLATILE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
@@ -14,7 +15,6 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.measure.Measurement;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryReader;
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.scenario.ProgramVersion;
 import java.io.IOException;
 import java.net.URISyntaxException;

@@ -2,12 +2,12 @@ package io.quorate.fabric.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.trace.KeptTimeline;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Kind;
@@ -71,7 +71,8 @@ final class RunTest {
             .orElseThrow();
     assertThat(result.violations()).isEmpty();
     assertThat(result.count(Figure.DRAIN_NS)).isEqualTo(lastReplyNs - DURATION_NS).isPositive();
-    assertThat(SimulatedReport.of(cut, result).text()).containsPattern("healing +\\d+\\.\\d\\d ms to the last");
+    assertThat(SimulatedReport.of(cut, result).text())
+        .containsPattern("healing +\\d+\\.\\d\\d ms to the last");
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.quorate.fabric.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.qualify.Recording;
+import io.quorate.hosts.qualify.Recording;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Objects;

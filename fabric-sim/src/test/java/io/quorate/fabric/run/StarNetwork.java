@@ -1,8 +1,8 @@
 package io.quorate.fabric.run;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.file.TextFile;
 import java.util.List;
 import java.util.stream.IntStream;
 

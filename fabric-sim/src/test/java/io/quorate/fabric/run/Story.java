@@ -2,16 +2,16 @@ package io.quorate.fabric.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.RunResult.Outcome;
-import io.quorate.fabric.swarm.Swarm;
+import io.quorate.sim.swarm.Swarm;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

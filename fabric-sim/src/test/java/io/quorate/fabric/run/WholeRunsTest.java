@@ -4,6 +4,7 @@ import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.Checker;
 import io.quorate.check.Engine;
 import io.quorate.check.history.Event;
@@ -14,7 +15,6 @@ import io.quorate.check.model.Reading;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.TestFabrics;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TimelineWriter;
 import io.quorate.fixture.Recorded;

@@ -2,8 +2,8 @@ package io.quorate.fabric.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.sim.EchoService;
+import io.quorate.base.random.SeededRandom;
+import io.quorate.sim.EchoService;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,12 +3,12 @@ package io.quorate.fabric.tally;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.CountedFlow;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;

@@ -2,12 +2,12 @@ package io.quorate.fabric.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;

@@ -1,7 +1,7 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.AddressWords;
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.AddressWords;
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.Quorums;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Nearest;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Nearest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

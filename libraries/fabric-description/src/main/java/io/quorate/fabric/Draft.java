@@ -1,8 +1,8 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.ProgramLine;
-import io.quorate.fabric.file.Units;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.ProgramLine;
+import io.quorate.base.file.Units;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

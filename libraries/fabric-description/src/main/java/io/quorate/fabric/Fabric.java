@@ -1,6 +1,6 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,10 +1,10 @@
 package io.quorate.fabric;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Nodes.HostDraft;
 import io.quorate.fabric.Nodes.SwitchDraft;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.fabric.pipeline.PipelineFile;

@@ -1,10 +1,10 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.ProgramLine;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.YamlFile;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.ProgramLine;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;

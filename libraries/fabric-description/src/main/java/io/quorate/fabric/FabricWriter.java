@@ -1,6 +1,6 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.Units;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.pipeline.PipelineDesign;

@@ -1,9 +1,9 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.file.ProgramLine;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.ProgramLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.YamlFile;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

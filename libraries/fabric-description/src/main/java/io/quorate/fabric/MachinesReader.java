@@ -1,10 +1,10 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.AddressWords;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.file.Units;
+import io.quorate.base.file.AddressWords;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Nearest;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Nearest;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.file.Units;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.Units;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.fabric;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.export.Endpoint;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.flow.Flow;
 import java.util.List;
 import java.util.StringJoiner;

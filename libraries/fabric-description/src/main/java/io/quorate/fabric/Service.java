@@ -19,7 +19,6 @@ public record Service(
   /** The default of {@code agree}: a majority of the hosts of the request's view. */
   public static final int MAJORITY = 0;
 
-
   public Service {
     Checks.within("UDP port of a service", udpPort, 1, 65_535);
     Checks.within("replies that must agree", agree, MAJORITY, Nodes.HOSTS_MAX);

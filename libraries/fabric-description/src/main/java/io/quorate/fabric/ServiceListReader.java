@@ -1,8 +1,8 @@
 package io.quorate.fabric;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Nodes.HostDraft;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Units;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Units;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

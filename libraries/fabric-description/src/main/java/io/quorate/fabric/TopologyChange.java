@@ -1,6 +1,6 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.flow.VxlanPort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.Entry;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,9 +1,9 @@
 package io.quorate.fabric;
 
-import io.quorate.fabric.file.AddressWords;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Units;
+import io.quorate.base.file.AddressWords;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.flow.VxlanPort;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Vxlan;

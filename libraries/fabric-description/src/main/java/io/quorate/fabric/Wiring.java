@@ -1,10 +1,10 @@
 package io.quorate.fabric;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Nodes.HostDraft;
 import io.quorate.fabric.Nodes.SwitchDraft;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Units;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

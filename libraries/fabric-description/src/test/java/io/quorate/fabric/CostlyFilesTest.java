@@ -2,8 +2,8 @@ package io.quorate.fabric;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import java.time.Duration;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;

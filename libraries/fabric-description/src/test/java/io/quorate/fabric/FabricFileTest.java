@@ -2,7 +2,7 @@ package io.quorate.fabric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.file.TextFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.paxos.Quorums;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,13 @@ class FabricFileTest {
     assertThat(fabric.mtuBytes()).isEqualTo(1_500);
     assertThat(fabric.service())
         .isEqualTo(
-            new Service(0x0a000064, 0x02000a000064L, 7_000, Service.Delivery.PACKETS, Service.MAJORITY, Service.Machine.KEY_VALUE));
+            new Service(
+                0x0a000064,
+                0x02000a000064L,
+                7_000,
+                Service.Delivery.PACKETS,
+                Service.MAJORITY,
+                Service.Machine.KEY_VALUE));
     assertThat(fabric.group().leader()).isEqualTo("A");
     assertThat(fabric.group().tickNs()).isEqualTo(1_000_000);
     assertThat(fabric.group().heartbeatTicks()).isEqualTo(10);

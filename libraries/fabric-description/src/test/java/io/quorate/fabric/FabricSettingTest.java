@@ -3,8 +3,8 @@ package io.quorate.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.paxos.Durability;
 import java.util.List;
 import java.util.Random;

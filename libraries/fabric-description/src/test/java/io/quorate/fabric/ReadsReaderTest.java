@@ -3,7 +3,7 @@ package io.quorate.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.paxos.Lease;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,7 +3,7 @@ package io.quorate.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Quorums;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.quorate.fabric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.file.TextFile;
+import io.quorate.base.file.TextFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

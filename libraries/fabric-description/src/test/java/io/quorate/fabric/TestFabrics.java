@@ -1,8 +1,8 @@
 package io.quorate.fabric;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.TextFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

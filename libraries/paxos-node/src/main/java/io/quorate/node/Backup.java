@@ -92,7 +92,7 @@ public record Backup(
    * @param nodes the founder with the lowest id, and any others whose directories are at hand. The
    *     rest need the result's {@linkplain NewGroup#token token}.
    * @throws IllegalArgumentException if the nodes are not founders of one group
-   * @throws io.quorate.fabric.file.BadFile if a directory is in use or already has the group
+   * @throws io.quorate.base.file.BadFile if a directory is in use or already has the group
    */
   public static NewGroup restore(InputStream in, List<NodeConfig> nodes) {
     return unchecked(() -> Restoration.restore(in, nodes, null));

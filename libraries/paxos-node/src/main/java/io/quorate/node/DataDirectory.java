@@ -3,7 +3,7 @@ package io.quorate.node;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.node.backups.BackupFormat;
 import io.quorate.node.backups.BackupWriter;
 import io.quorate.node.backups.LockedDirectory;

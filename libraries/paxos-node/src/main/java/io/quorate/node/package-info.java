@@ -51,7 +51,8 @@
  * <p><b>Flight Recorder.</b> Java Flight Recorder gets a node's events in the category
  * <i>Quorate</i>.
  *
- * <p>Offered to programs, except for {@code DataDirectory}, {@code FrozenQueryMachine} and {@code GroupOnDisk}. See docs/built-on/nodes.md.
+ * <p>Offered to programs, except for {@code DataDirectory}, {@code FrozenQueryMachine} and {@code
+ * GroupOnDisk}. See docs/built-on/nodes.md.
  */
 @NullMarked
 package io.quorate.node;

@@ -4,7 +4,7 @@ import static io.quorate.node.OpenNodes.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.node.engine.Formats;
 import io.quorate.node.engine.GroupName;
 import io.quorate.node.status.OwnerSocket;

@@ -2,11 +2,11 @@ package io.quorate.testkit;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.cause.CauseText;
-import io.quorate.fabric.explore.Explored;
-import io.quorate.fabric.explore.Explorer;
-import io.quorate.fabric.explore.GroupInvariant;
-import io.quorate.fabric.explore.SearchScope;
 import io.quorate.fabric.report.RunLines;
+import io.quorate.sim.explore.Explored;
+import io.quorate.sim.explore.Explorer;
+import io.quorate.sim.explore.GroupInvariant;
+import io.quorate.sim.explore.SearchScope;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.testkit.origin.TestMethod;
 import java.nio.file.Path;

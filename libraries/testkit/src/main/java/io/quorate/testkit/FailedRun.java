@@ -1,5 +1,6 @@
 package io.quorate.testkit;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.text.Printable;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnMachine;
@@ -8,7 +9,6 @@ import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.fault.Disturbances;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
@@ -17,10 +17,10 @@ import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.shrink.FaultsNeeded;
-import io.quorate.fabric.shrink.Shrinker;
-import io.quorate.fabric.shrink.Shrunk;
 import io.quorate.fabric.view.RunPage;
+import io.quorate.sim.shrink.FaultsNeeded;
+import io.quorate.sim.shrink.Shrinker;
+import io.quorate.sim.shrink.Shrunk;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.quorate.testkit;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.client.ScriptRequests;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.RequestList;
 import io.quorate.fabric.run.Scenario;
 import java.util.List;

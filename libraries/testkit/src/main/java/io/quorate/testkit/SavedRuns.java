@@ -2,9 +2,9 @@ package io.quorate.testkit;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
+import io.quorate.base.file.BadFile;
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.app.Application;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.Scenario;

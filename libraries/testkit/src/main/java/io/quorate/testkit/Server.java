@@ -2,9 +2,9 @@ package io.quorate.testkit;
 
 import io.quorate.fabric.app.Dialect;
 import io.quorate.fabric.app.RealServer;
-import io.quorate.fabric.process.ServerProgram;
-import io.quorate.fabric.process.StartOptions;
 import io.quorate.fabric.script.RequestScript;
+import io.quorate.hosts.process.ServerProgram;
+import io.quorate.hosts.process.StartOptions;
 import io.quorate.spi.ServiceModel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

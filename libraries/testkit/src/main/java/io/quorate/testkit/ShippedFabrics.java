@@ -1,10 +1,10 @@
 package io.quorate.testkit;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.file.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -16,7 +16,7 @@ final class StallWatch implements AutoCloseable {
   static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final int FRAMES_MAX = 12;
   private static final String SIMULATOR =
-      "io\\.quorate\\.(fabric|check|node|paxos|trunk|base)\\..*";
+      "io\\.quorate\\.(fabric|hosts|sim|check|node|paxos|trunk|base)\\..*";
   private static final String LIBRARIES = "(java|jdk|sun|org\\.HdrHistogram|com\\.fasterxml)\\..*";
 
   private final Consumer<String> notes;

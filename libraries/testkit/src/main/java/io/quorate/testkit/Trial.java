@@ -104,7 +104,7 @@ public final class Trial extends TrialSettings<Trial> {
    * #protocol} with {@link Feature#CHANGES}.
    *
    * @param fabricName name of a shipped fabric, or path of a fabric file
-   * @throws io.quorate.fabric.file.BadFile if it is missing or invalid
+   * @throws io.quorate.base.file.BadFile if it is missing or invalid
    */
   public Trial on(String fabricName) {
     return on(ShippedFabrics.read(fabricName));

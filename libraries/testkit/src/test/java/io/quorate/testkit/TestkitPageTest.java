@@ -18,7 +18,8 @@ class TestkitPageTest {
   void thePageOnRealServersShowsItsExample() throws IOException {
     String source =
         Files.readString(
-            ROOT.resolve("libraries/testkit/src/test/java/io/quorate/testkit/example/RedisCounterTest.java"));
+            ROOT.resolve(
+                "libraries/testkit/src/test/java/io/quorate/testkit/example/RedisCounterTest.java"));
 
     assertThat(Files.readString(ROOT.resolve("docs/test/servers.md")))
         .contains(source.substring(source.indexOf("  static final Server")) + "```");
@@ -40,7 +41,8 @@ class TestkitPageTest {
     String source =
         Files.readString(
             ROOT.resolve(
-                "libraries/testkit/src/test/java/io/quorate/testkit/example/%s.java".formatted(type)));
+                "libraries/testkit/src/test/java/io/quorate/testkit/example/%s.java"
+                    .formatted(type)));
 
     assertThat(Files.readString(ROOT.resolve("docs/test/testkit.md")))
         .contains("```java\n" + source.substring(source.indexOf("import ")) + "```");

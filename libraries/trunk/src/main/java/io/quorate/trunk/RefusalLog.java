@@ -1,6 +1,6 @@
 package io.quorate.trunk;
 
-import io.quorate.net.log.ThrottledLog;
+import io.quorate.trunk.log.ThrottledLog;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.quorate.ovs.controller;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
@@ -9,14 +10,13 @@ import io.quorate.fabric.controller.ManagedSwitches;
 import io.quorate.fabric.controller.Output;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.controller.UpdateOrder;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.switchapp.Table;
-import io.quorate.ovs.openflow.OpenFlowException;
-import io.quorate.ovs.openflow.OpenFlowSwitch;
-import io.quorate.ovs.openflow.OpenFlowVersion;
-import io.quorate.ovs.openflow.Scope;
-import io.quorate.ovs.openflow.SwitchPort;
-import io.quorate.ovs.openflow.SwitchTables;
+import io.quorate.openflow.OpenFlowException;
+import io.quorate.openflow.OpenFlowSwitch;
+import io.quorate.openflow.OpenFlowVersion;
+import io.quorate.openflow.Scope;
+import io.quorate.openflow.SwitchPort;
+import io.quorate.openflow.SwitchTables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -83,7 +83,7 @@ public final class OpenFlowController implements AutoCloseable {
    * Loads the apps and starts to manage the switches.
    *
    * @param dial opens the connection to the named switch; this object closes it
-   * @throws io.quorate.fabric.file.BadFile if the pipeline or the store is invalid
+   * @throws io.quorate.base.file.BadFile if the pipeline or the store is invalid
    */
   public OpenFlowController(
       Fabric fabric, Store store, Function<String, OpenFlowSwitch> dial, Consumer<String> logger) {

@@ -1,8 +1,8 @@
 package io.quorate.ovs.edge;
 
 import io.quorate.fabric.packet.Tcp;
-import io.quorate.fabric.stream.ClientSocket;
-import io.quorate.fabric.stream.StreamEdge;
+import io.quorate.hosts.stream.ClientSocket;
+import io.quorate.hosts.stream.StreamEdge;
 import io.quorate.ovs.port.TcpSocket;
 import java.util.function.Consumer;
 

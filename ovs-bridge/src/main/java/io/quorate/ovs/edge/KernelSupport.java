@@ -1,6 +1,6 @@
 package io.quorate.ovs.edge;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.ovs.topology.Shell;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.quorate.ovs.edge;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.ovs.port.PortException;
 import io.quorate.ovs.port.TcpSocket;

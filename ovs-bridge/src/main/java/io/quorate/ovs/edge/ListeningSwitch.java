@@ -1,13 +1,13 @@
 package io.quorate.ovs.edge;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.site.OutsideClients;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.hosts.site.OutsideClients;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package io.quorate.ovs.edge;
 
-import io.quorate.fabric.stream.StreamEdge;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.hosts.stream.StreamEdge;
 import io.quorate.ovs.port.PortException;
 import io.quorate.ovs.port.SocketEvents;
 import io.quorate.ovs.port.TcpSocket;

@@ -1,10 +1,10 @@
 package io.quorate.ovs.edge;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.hosts.site.OutsideClients;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.hosts.site.OutsideClients;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortLoop;
 import io.quorate.ovs.port.SocketEvents;

@@ -1,7 +1,7 @@
 package io.quorate.ovs.edge;
 
-import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.hosts.log.Request;
 import io.quorate.ovs.port.UdpSocket;
 import java.util.BitSet;
 import java.util.Comparator;

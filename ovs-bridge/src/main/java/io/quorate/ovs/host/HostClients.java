@@ -1,6 +1,7 @@
 package io.quorate.ovs.host;
 
 import io.quorate.base.json.JsonText;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.history.HistoryWriter;
 import io.quorate.fabric.Fabric;
@@ -8,7 +9,6 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.client.OfferedRate;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.trace.TraceLog;
 import io.quorate.fabric.verdict.DeclaredModels;
 import io.quorate.ovs.topology.LiveNames;

@@ -1,19 +1,19 @@
 package io.quorate.ovs.launch;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.controller.Store;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.net.socket.ControlSocket;
+import io.quorate.openflow.OpenFlowSwitch;
 import io.quorate.ovs.controller.OpenFlowController;
 import io.quorate.ovs.launch.ControllerRequest.Impair;
 import io.quorate.ovs.launch.ControllerRequest.Problems;
 import io.quorate.ovs.launch.ControllerRequest.Reload;
 import io.quorate.ovs.launch.ControllerRequest.Status;
-import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

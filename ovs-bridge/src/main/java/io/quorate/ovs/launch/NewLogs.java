@@ -1,9 +1,9 @@
 package io.quorate.ovs.launch;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;

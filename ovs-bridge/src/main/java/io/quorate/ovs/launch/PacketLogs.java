@@ -1,10 +1,10 @@
 package io.quorate.ovs.launch;
 
 import io.quorate.base.unit.SizeUnits;
-import io.quorate.fabric.hosts.LogStatus;
-import io.quorate.fabric.hosts.supervision.HostStatus;
-import io.quorate.fabric.hosts.supervision.RestartStatus;
 import io.quorate.fabric.report.Line;
+import io.quorate.hosts.LogStatus;
+import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.RestartStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.topology.TopologyException;

@@ -3,11 +3,11 @@ package io.quorate.ovs.launch;
 import static java.util.stream.Collectors.joining;
 
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.hosts.step.Revision;
-import io.quorate.fabric.hosts.supervision.HostStatus;
-import io.quorate.fabric.hosts.supervision.HostStatus.State;
-import io.quorate.fabric.process.PreloadedLibrary;
-import io.quorate.fabric.process.StartOptions;
+import io.quorate.hosts.process.PreloadedLibrary;
+import io.quorate.hosts.process.StartOptions;
+import io.quorate.hosts.step.Revision;
+import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.HostStatus.State;
 import io.quorate.ovs.server.OpenPorts;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;

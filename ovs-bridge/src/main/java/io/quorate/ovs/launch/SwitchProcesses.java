@@ -2,7 +2,6 @@ package io.quorate.ovs.launch;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
-import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.switchprocess.InstanceStatus;
@@ -11,6 +10,7 @@ import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import io.quorate.paxos.Durability;
+import io.quorate.trunk.socket.ControlSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,19 +1,19 @@
 package io.quorate.ovs.launch;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FlowLine;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.FlowStatement;
 import io.quorate.fabric.flow.FlowSyntax;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.plan.FlowBook;
+import io.quorate.openflow.Detours;
+import io.quorate.openflow.OpenFlowException;
+import io.quorate.openflow.OpenFlowVersion;
+import io.quorate.openflow.SwitchTables;
 import io.quorate.ovs.controller.OpenFlowController;
-import io.quorate.ovs.openflow.Detours;
-import io.quorate.ovs.openflow.OpenFlowException;
-import io.quorate.ovs.openflow.OpenFlowVersion;
-import io.quorate.ovs.openflow.SwitchTables;
 import java.util.List;
 
 /**

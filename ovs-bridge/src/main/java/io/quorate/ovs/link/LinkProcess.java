@@ -1,12 +1,12 @@
 package io.quorate.ovs.link;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.machines.Part;
-import io.quorate.fabric.random.SeededRandom;
-import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.process.JavaCommand;
+import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

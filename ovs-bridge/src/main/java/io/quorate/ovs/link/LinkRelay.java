@@ -1,8 +1,8 @@
 package io.quorate.ovs.link;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.link.Impairment;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.Poller;
 import io.quorate.ovs.port.PortKind;

@@ -1,5 +1,6 @@
 package io.quorate.ovs.link;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Link;
@@ -7,8 +8,6 @@ import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.link.LinkRequest.Active;
 import io.quorate.ovs.link.LinkRequest.Attach;
 import io.quorate.ovs.link.LinkRequest.Begin;
@@ -16,6 +15,7 @@ import io.quorate.ovs.link.LinkRequest.Detach;
 import io.quorate.ovs.link.LinkRequest.End;
 import io.quorate.ovs.link.LinkRequest.Figures;
 import io.quorate.ovs.link.LinkRequest.Heal;
+import io.quorate.trunk.socket.ControlSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.quorate.ovs.link;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Latency;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Fault;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.ovs.port.RawPort;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.quorate.ovs.link;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.link.Medium;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.ovs.port.RawPort;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,11 +1,11 @@
 package io.quorate.ovs.mininet;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.ovs.mininet.AttachedState.HostEnd;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.FileLocks;

@@ -1,11 +1,11 @@
 package io.quorate.ovs.mininet;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.FabricSetting;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.ovs.mininet.Mininet.FoundHost;

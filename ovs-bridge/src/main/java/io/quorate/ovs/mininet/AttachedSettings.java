@@ -1,8 +1,8 @@
 package io.quorate.ovs.mininet;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.FabricSetting;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

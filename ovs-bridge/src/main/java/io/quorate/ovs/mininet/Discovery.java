@@ -1,12 +1,12 @@
 package io.quorate.ovs.mininet;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.mininet.Mininet.Port;
 import io.quorate.ovs.mininet.Mininet.Trunk;
 import io.quorate.ovs.topology.NetworkInterface;

@@ -62,7 +62,6 @@ public final class Capabilities {
 
   private Capabilities() {}
 
-
   /** Number of the user who called sudo, else of Quorate's own user. */
   public static int ordinaryUser() {
     return idOf("SUDO_UID");

@@ -1,6 +1,6 @@
 package io.quorate.ovs.port;
 
-import io.quorate.fabric.index.LongMap;
+import io.quorate.base.index.LongMap;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;

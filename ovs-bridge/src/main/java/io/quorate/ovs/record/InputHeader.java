@@ -27,7 +27,6 @@ public record InputHeader(
     }
   }
 
-
   public static String digestOf(String fabricText) {
     try {
       // Machines compare this digest, and releases up to 0.7.0 do not write that line.

@@ -1,6 +1,6 @@
 package io.quorate.ovs.record;
 
-import io.quorate.fabric.program.LogDisk;
+import io.quorate.base.program.LogDisk;
 import java.util.function.LongSupplier;
 
 /** Records completed syncs and refused appends. For the instance's thread only. */

@@ -1,6 +1,6 @@
 package io.quorate.ovs.record;
 
-import io.quorate.fabric.program.LogDisk;
+import io.quorate.base.program.LogDisk;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 

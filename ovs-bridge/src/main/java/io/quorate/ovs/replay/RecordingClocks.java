@@ -1,9 +1,9 @@
 package io.quorate.ovs.replay;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonKey;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.quorate.ovs.replay;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.tally.SlotLog;
 import io.quorate.fabric.trace.TraceLog;
 import io.quorate.ovs.record.InputLogReader;

@@ -1,11 +1,11 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.server.ServiceSource;
 import io.quorate.fabric.traffic.Datagram;

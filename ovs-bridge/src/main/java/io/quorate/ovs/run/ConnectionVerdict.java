@@ -7,7 +7,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.plan.Routes;
-import io.quorate.fabric.stream.ServerStreams;
+import io.quorate.hosts.stream.ServerStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

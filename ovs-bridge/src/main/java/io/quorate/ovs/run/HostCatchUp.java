@@ -1,6 +1,6 @@
 package io.quorate.ovs.run;
 
-import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.HostStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.quorate.ovs.run;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.ovs.server.DatagramLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.link.LinkControl;
 import io.quorate.ovs.link.LinkException;
 import io.quorate.ovs.topology.LinkMode;

@@ -2,12 +2,11 @@ package io.quorate.ovs.run;
 
 import static io.quorate.fabric.report.Line.counted;
 
+import io.quorate.base.file.Units;
 import io.quorate.base.text.Printable;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.cause.SavedRun;
-import io.quorate.fabric.file.Units;
-import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
@@ -16,6 +15,7 @@ import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.report.SetUpLines;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.fabric.verdict.JudgedHistory;
+import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.switchprocess.HostNotes;

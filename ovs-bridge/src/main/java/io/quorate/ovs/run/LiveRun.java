@@ -1,8 +1,8 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.check.history.History;
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.scenario.WaitCauses;

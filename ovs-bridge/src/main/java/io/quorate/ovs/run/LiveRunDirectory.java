@@ -1,6 +1,8 @@
 package io.quorate.ovs.run;
 
 import io.quorate.base.disk.StagedDirectory;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
 import io.quorate.base.text.Printable;
@@ -9,8 +11,6 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.measure.MeasuredLines;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;

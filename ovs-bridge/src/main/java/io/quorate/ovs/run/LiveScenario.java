@@ -1,5 +1,6 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
@@ -7,7 +8,6 @@ import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.scenario.LivenessBound;
 import io.quorate.ovs.server.HostOptions;

@@ -1,12 +1,12 @@
 package io.quorate.ovs.run;
-import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.fabric.operate.Operator;
-import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.paxos.Configuration;
+import io.quorate.paxos.ConfigurationFormat;
 import io.quorate.paxos.Value;
+import io.quorate.trunk.socket.ControlSocket;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.LivePlayer;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.mininet.AttachedFabric;
 import io.quorate.ovs.server.ServicePort;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
@@ -9,7 +10,6 @@ import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.plan.Routes;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.scenario.Spared;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.LinkMode;

@@ -1,5 +1,6 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Tenant;
@@ -7,7 +8,6 @@ import io.quorate.fabric.fault.Change;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.scenario.DiskTolerance;
 import io.quorate.fabric.scenario.Spared;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.quorate.ovs.run;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.file.BadFile;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryReader;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.tally.SlotLog;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.topology.RunFile;

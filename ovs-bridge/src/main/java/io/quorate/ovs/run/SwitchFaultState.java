@@ -2,7 +2,6 @@ package io.quorate.ovs.run;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultEffect;
-import io.quorate.net.socket.ControlSocket;
 import io.quorate.node.log.LogDamage;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.switchprocess.InstanceMachine;
@@ -15,6 +14,7 @@ import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
+import io.quorate.trunk.socket.ControlSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.ovs.sampling;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.export.DatagramDecoder;
 import io.quorate.fabric.export.Endpoint;
-import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

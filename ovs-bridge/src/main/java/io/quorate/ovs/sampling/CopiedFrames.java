@@ -1,15 +1,15 @@
 package io.quorate.ovs.sampling;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.export.CollectorChannel;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.export.IpfixEncoder;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sampling.Agent;
 import io.quorate.fabric.sampling.SamplerTables;
-import io.quorate.ovs.openflow.OpenFlowException;
-import io.quorate.ovs.openflow.OpenFlowSwitch;
-import io.quorate.ovs.openflow.SwitchFeatures;
-import io.quorate.ovs.openflow.SwitchListener;
+import io.quorate.openflow.OpenFlowException;
+import io.quorate.openflow.OpenFlowSwitch;
+import io.quorate.openflow.SwitchFeatures;
+import io.quorate.openflow.SwitchListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;

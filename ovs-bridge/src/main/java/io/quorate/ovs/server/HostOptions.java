@@ -2,10 +2,10 @@ package io.quorate.ovs.server;
 
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.client.RetryIds;
-import io.quorate.fabric.hosts.driver.HostSetup;
-import io.quorate.fabric.hosts.driver.RequestId;
-import io.quorate.fabric.hosts.driver.Upkeep;
-import io.quorate.fabric.process.StartOptions;
+import io.quorate.hosts.driver.HostSetup;
+import io.quorate.hosts.driver.RequestId;
+import io.quorate.hosts.driver.Upkeep;
+import io.quorate.hosts.process.StartOptions;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Pattern;

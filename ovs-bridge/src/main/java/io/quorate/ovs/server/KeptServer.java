@@ -1,7 +1,7 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.process.LibraryLines;
-import io.quorate.fabric.process.StartOptions;
+import io.quorate.hosts.process.LibraryLines;
+import io.quorate.hosts.process.StartOptions;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.quorate.ovs.server;
 
 import io.quorate.fabric.app.UdpService;
-import io.quorate.fabric.hosts.step.Bundle;
-import io.quorate.fabric.hosts.step.SteppedServer;
+import io.quorate.hosts.step.Bundle;
+import io.quorate.hosts.step.SteppedServer;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.topology.TopologyException;

@@ -1,6 +1,6 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.hosts.driver.HostKeeper;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.UdpLookup;
 import io.quorate.ovs.topology.Deployment;

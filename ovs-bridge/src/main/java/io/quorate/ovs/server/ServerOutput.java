@@ -1,6 +1,6 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.process.LibraryLines;
+import io.quorate.hosts.process.LibraryLines;
 import io.quorate.ovs.topology.RunFile;
 import java.io.FileOutputStream;
 import java.io.IOException;

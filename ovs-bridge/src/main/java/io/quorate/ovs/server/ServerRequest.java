@@ -1,9 +1,9 @@
 package io.quorate.ovs.server;
 
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.hosts.driver.FilesKeeper;
-import io.quorate.net.socket.ControlSocket;
+import io.quorate.hosts.driver.FilesKeeper;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.hosts.step.Bundle;
-import io.quorate.fabric.hosts.step.Step;
+import io.quorate.hosts.step.Bundle;
+import io.quorate.hosts.step.Step;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,7 +6,7 @@ import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.switchcontrol.FlowReconciler;
-import io.quorate.ovs.openflow.SwitchFlow;
+import io.quorate.openflow.SwitchFlow;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.wire.EtherType;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.ovs.switchprocess;
-import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.paxos.Configuration;
+import io.quorate.paxos.ConfigurationFormat;
 import java.util.HexFormat;
 
 /** A group's configuration as control sockets carry it: the bytes of the wire format, in hex. */

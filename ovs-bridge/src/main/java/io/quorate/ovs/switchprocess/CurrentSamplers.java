@@ -1,15 +1,15 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.controller.Controller;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.flow.CountedFlow;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.fabric.sampling.SamplerTables;
-import io.quorate.ovs.openflow.OpenFlowSwitch;
+import io.quorate.openflow.OpenFlowSwitch;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;

@@ -2,8 +2,8 @@ package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.driver.HostFiles;
+import io.quorate.base.file.BadFile;
+import io.quorate.hosts.driver.HostFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

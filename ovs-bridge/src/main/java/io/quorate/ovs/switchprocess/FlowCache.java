@@ -1,10 +1,10 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.ovs.openflow.Change;
-import io.quorate.ovs.openflow.OpenFlowSwitch;
-import io.quorate.ovs.openflow.Scope;
-import io.quorate.ovs.openflow.SwitchFlow;
-import io.quorate.ovs.openflow.SwitchTables;
+import io.quorate.openflow.Change;
+import io.quorate.openflow.OpenFlowSwitch;
+import io.quorate.openflow.Scope;
+import io.quorate.openflow.SwitchFlow;
+import io.quorate.openflow.SwitchTables;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.hosts.driver.HostEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.hosts.driver.HostEvent;
-import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.switchprogram.ProgramCounters;
+import io.quorate.hosts.driver.HostEvent;
+import io.quorate.hosts.supervision.HostStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

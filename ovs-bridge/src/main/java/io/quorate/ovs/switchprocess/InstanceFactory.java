@@ -1,15 +1,15 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.driver.HostSetup;
-import io.quorate.fabric.hosts.driver.MajorityClock;
-import io.quorate.fabric.hosts.driver.RequestId;
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.hosts.driver.HostSetup;
+import io.quorate.hosts.driver.MajorityClock;
+import io.quorate.hosts.driver.RequestId;
+import io.quorate.hosts.process.PreloadedLibrary;
+import io.quorate.hosts.step.Step;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.PortSockets;

@@ -1,21 +1,21 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.base.program.LogDisk;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.Verdict;
-import io.quorate.fabric.hosts.driver.HostEvent;
-import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
-import io.quorate.fabric.program.LogDisk;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.fabric.trace.TraceDigest;
+import io.quorate.hosts.driver.HostEvent;
+import io.quorate.hosts.driver.HostSetup;
 import io.quorate.node.log.LogIdentity;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Durability;

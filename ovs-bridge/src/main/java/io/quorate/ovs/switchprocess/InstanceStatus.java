@@ -1,12 +1,12 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.json.JsonKey;
-import io.quorate.fabric.hosts.LogStatus;
-import io.quorate.fabric.hosts.step.Revision;
-import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchcontrol.TickClock;
+import io.quorate.hosts.LogStatus;
+import io.quorate.hosts.step.Revision;
+import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.message.Message.Refusal;

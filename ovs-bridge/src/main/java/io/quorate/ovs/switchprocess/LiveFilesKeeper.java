@@ -2,7 +2,7 @@ package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.driver.FilesKeeper;
+import io.quorate.hosts.driver.FilesKeeper;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.paxos.store.StoreRecord.Started;

@@ -1,12 +1,12 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.hosts.driver.HostEvent;
-import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.base.program.LogDisk;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
-import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
+import io.quorate.hosts.driver.HostEvent;
+import io.quorate.hosts.driver.HostSetup;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.record.Input;
 import io.quorate.ovs.record.InputHeader;

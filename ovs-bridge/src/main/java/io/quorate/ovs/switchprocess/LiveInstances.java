@@ -1,11 +1,11 @@
 package io.quorate.ovs.switchprocess;
-import io.quorate.paxos.ConfigurationFormat;
 
-import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.switchcontrol.TickClock;
 import io.quorate.fabric.switchprogram.HostSide;
 import io.quorate.fabric.switchprogram.SessionId;
+import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.paxos.Configuration;
+import io.quorate.paxos.ConfigurationFormat;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;

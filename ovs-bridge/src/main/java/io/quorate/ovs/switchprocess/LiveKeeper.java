@@ -1,8 +1,8 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.driver.FilesKeeper;
-import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.hosts.driver.FilesKeeper;
+import io.quorate.hosts.driver.HostKeeper;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.PortSockets;
 import io.quorate.ovs.server.ServerOutput;

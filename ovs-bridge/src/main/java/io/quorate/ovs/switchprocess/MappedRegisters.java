@@ -1,6 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.switchprogram.Registers;
 import java.io.IOException;
 import java.lang.foreign.Arena;

@@ -2,7 +2,7 @@ package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.pipeline.App;
-import io.quorate.ovs.peer.Sockets;
+import io.quorate.openflow.peer.Sockets;
 import io.quorate.ovs.port.Capabilities;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunUser;

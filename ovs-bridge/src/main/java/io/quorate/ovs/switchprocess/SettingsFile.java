@@ -1,8 +1,8 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

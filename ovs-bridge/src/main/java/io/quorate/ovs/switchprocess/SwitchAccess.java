@@ -1,8 +1,8 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.fabric.auth.GroupKey;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.packet.Ethernet;
-import io.quorate.ovs.auth.GroupKey;
 import io.quorate.ovs.edge.KernelEdge;
 import io.quorate.ovs.edge.OutsideEdge;
 import io.quorate.ovs.port.NetworkNamespace;

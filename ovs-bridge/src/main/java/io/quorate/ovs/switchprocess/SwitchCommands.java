@@ -1,8 +1,8 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.switchprogram.HostSide;
-import io.quorate.net.socket.ControlSocket;
+import io.quorate.hosts.driver.RestartOrder;
+import io.quorate.trunk.socket.ControlSocket;
 import java.util.function.Supplier;
 
 /** Executes the requests to a switch process, on its event loop. */

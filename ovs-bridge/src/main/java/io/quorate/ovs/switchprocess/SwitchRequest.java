@@ -1,7 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.json.JsonKey;
-import io.quorate.fabric.hosts.driver.RestartOrder;
+import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.paxos.Configuration;
 import org.jspecify.annotations.Nullable;
 

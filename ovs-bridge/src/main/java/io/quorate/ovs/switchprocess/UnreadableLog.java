@@ -1,6 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.program.LogDisk;
+import io.quorate.base.program.LogDisk;
 
 /**
  * Stands in for a log that could not be opened. It looks truncated, so no replica starts from it.

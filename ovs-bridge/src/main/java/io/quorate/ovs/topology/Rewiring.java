@@ -1,12 +1,12 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.TopologyChange.Parts;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.link.LinkControl;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

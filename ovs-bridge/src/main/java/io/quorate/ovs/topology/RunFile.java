@@ -1,7 +1,7 @@
 package io.quorate.ovs.topology;
 
 import io.quorate.base.disk.AtomicFile;
-import io.quorate.net.socket.SocketFile;
+import io.quorate.trunk.socket.SocketFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

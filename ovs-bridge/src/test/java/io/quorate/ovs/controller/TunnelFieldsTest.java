@@ -2,12 +2,11 @@ package io.quorate.ovs.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.controller.Store;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.flow.TunnelKey;
-import io.quorate.fabric.network.Network;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Packet;
@@ -17,8 +16,9 @@ import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
 import io.quorate.fixture.DummyOvs;
 import io.quorate.fixture.Patience;
-import io.quorate.ovs.openflow.OpenFlowSwitch;
-import io.quorate.ovs.openflow.OpenFlowVersion;
+import io.quorate.openflow.OpenFlowSwitch;
+import io.quorate.openflow.OpenFlowVersion;
+import io.quorate.sim.network.Network;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

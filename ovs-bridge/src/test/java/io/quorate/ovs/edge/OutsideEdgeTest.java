@@ -3,7 +3,7 @@ package io.quorate.ovs.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.ovs.port.UdpSocket;
 import java.util.stream.IntStream;

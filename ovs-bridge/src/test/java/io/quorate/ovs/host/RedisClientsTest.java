@@ -2,6 +2,7 @@ package io.quorate.ovs.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.Checker;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryRecorder;
@@ -13,7 +14,6 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.client.ClientProcesses;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.server.RedisService;
 import io.quorate.fabric.server.Resp;
 import io.quorate.fabric.trace.TraceLog;

@@ -2,8 +2,8 @@ package io.quorate.ovs.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.LogStatus;
-import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.hosts.LogStatus;
+import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.paxos.message.Message.Refusal;
 import java.util.List;

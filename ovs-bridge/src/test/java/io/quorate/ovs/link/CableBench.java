@@ -1,8 +1,8 @@
 package io.quorate.ovs.link;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Latency;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
 import io.quorate.ovs.port.FrameHandler;

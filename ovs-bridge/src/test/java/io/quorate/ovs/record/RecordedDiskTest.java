@@ -3,7 +3,7 @@ package io.quorate.ovs.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.program.LogDisk;
+import io.quorate.base.program.LogDisk;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,18 +1,18 @@
 package io.quorate.ovs.run;
-import io.quorate.fabric.hosts.driver.Upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.driver.HostKeeper;
-import io.quorate.fabric.hosts.driver.HostSetup;
-import io.quorate.fabric.hosts.driver.MemoryFiles;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
+import io.quorate.hosts.driver.HostKeeper;
+import io.quorate.hosts.driver.HostSetup;
+import io.quorate.hosts.driver.MemoryFiles;
+import io.quorate.hosts.driver.Upkeep;
 import io.quorate.node.log.LogOptions;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.launch.NewLogs;
@@ -56,7 +56,15 @@ final class ForeignLogTest implements InstanceOutput, HostKeeper {
   private final Queue<Consumer<Look>> looks = new ArrayDeque<>();
   private int emitted;
   private final HostSetup hosts =
-      new HostSetup(HostSetup.LOG_BYTES_MIN, null, null, new MemoryFiles(), this, null, Upkeep.DEFAULT, false);
+      new HostSetup(
+          HostSetup.LOG_BYTES_MIN,
+          null,
+          null,
+          new MemoryFiles(),
+          this,
+          null,
+          Upkeep.DEFAULT,
+          false);
   private int handedOver;
 
   @TempDir private Path folder;

@@ -2,7 +2,7 @@ package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.HostStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,14 +2,14 @@ package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.hosts.driver.HostEvent;
 import io.quorate.ovs.switchprocess.HostNotes;
 import java.util.List;
 import java.util.Map;

@@ -2,16 +2,16 @@ package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fixture.Patience;
+import io.quorate.openflow.OpenFlowSwitch;
+import io.quorate.openflow.OpenFlowVersion;
+import io.quorate.openflow.SwitchFlow;
+import io.quorate.openflow.SwitchSettings;
 import io.quorate.ovs.Live;
-import io.quorate.ovs.openflow.OpenFlowSwitch;
-import io.quorate.ovs.openflow.OpenFlowVersion;
-import io.quorate.ovs.openflow.SwitchFlow;
-import io.quorate.ovs.openflow.SwitchSettings;
 import io.quorate.ovs.switchprocess.Claims;
 import io.quorate.ovs.topology.LinkMode;
 import java.io.IOException;

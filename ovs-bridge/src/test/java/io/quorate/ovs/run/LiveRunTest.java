@@ -1,15 +1,15 @@
 package io.quorate.ovs.run;
 
-import static io.quorate.fabric.hosts.driver.HostEvent.Kind.CONTRADICTED;
-import static io.quorate.fabric.hosts.driver.HostEvent.Kind.RESTARTED;
+import static io.quorate.hosts.driver.HostEvent.Kind.CONTRADICTED;
+import static io.quorate.hosts.driver.HostEvent.Kind.RESTARTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.switchprogram.PaxosFrame;

@@ -2,12 +2,12 @@ package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Machines;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.machines.Part;
 import java.util.List;
 import org.junit.jupiter.api.Test;

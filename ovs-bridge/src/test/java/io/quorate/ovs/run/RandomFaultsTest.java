@@ -2,6 +2,7 @@ package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.Fault;
@@ -9,7 +10,6 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultKinds;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.ovs.topology.LinkMode;
 import java.util.List;
 import java.util.Set;

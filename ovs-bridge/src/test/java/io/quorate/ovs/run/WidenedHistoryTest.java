@@ -2,6 +2,7 @@ package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.Checker;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
@@ -13,7 +14,6 @@ import io.quorate.check.model.Reading;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.machines.RemoteClock;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.verdict.DeclaredModels;
 import java.time.Duration;
 import java.util.List;

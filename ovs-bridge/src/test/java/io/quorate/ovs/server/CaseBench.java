@@ -2,9 +2,9 @@ package io.quorate.ovs.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.quorate.fabric.hosts.step.Revision;
-import io.quorate.fabric.process.ServerFailure;
 import io.quorate.fixture.Programs;
+import io.quorate.hosts.process.ServerFailure;
+import io.quorate.hosts.step.Revision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

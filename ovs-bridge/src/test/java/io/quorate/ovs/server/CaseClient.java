@@ -2,7 +2,7 @@ package io.quorate.ovs.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.quorate.fabric.hosts.step.StepReport.Datagram;
+import io.quorate.hosts.step.StepReport.Datagram;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.hosts.step.StepReport;
-import io.quorate.fabric.hosts.step.StepReport.Datagram;
-import io.quorate.fabric.stream.ClientSocket;
+import io.quorate.hosts.step.StepReport;
+import io.quorate.hosts.step.StepReport.Datagram;
+import io.quorate.hosts.stream.ClientSocket;
 import io.quorate.ovs.record.Input;
 import java.io.IOException;
 import java.util.ArrayList;

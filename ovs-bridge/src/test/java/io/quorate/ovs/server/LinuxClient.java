@@ -2,8 +2,8 @@ package io.quorate.ovs.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fixture.Patience;
+import io.quorate.hosts.step.StepReport.Datagram;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;

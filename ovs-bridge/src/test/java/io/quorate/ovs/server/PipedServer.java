@@ -2,13 +2,13 @@ package io.quorate.ovs.server;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.hosts.step.Revision;
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.fabric.process.ServerCommand;
-import io.quorate.fabric.process.ServerFailure;
-import io.quorate.fabric.process.ServerProcess;
+import io.quorate.hosts.process.ServerCommand;
+import io.quorate.hosts.process.ServerFailure;
+import io.quorate.hosts.process.ServerProcess;
+import io.quorate.hosts.step.Revision;
+import io.quorate.hosts.step.Step;
+import io.quorate.hosts.step.StepReport;
 import java.time.Duration;
 import java.util.List;
 

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.ReservedPorts;
+import io.quorate.hosts.driver.HostKeeper;
 import io.quorate.ovs.port.UdpLookup;
 import io.quorate.ovs.run.TestFabric;
 import io.quorate.ovs.topology.RunningProcess;

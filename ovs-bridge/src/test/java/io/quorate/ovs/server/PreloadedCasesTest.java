@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.hosts.step.Revision;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.server.CaseBench.Run;
 import java.io.IOException;

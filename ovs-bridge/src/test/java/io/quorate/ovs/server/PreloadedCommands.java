@@ -1,6 +1,6 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.hosts.step.Revision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.quorate.ovs.server;
 import static io.quorate.ovs.server.PreloadedServer.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fixture.OutsideTmp;
+import io.quorate.hosts.step.Revision;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package io.quorate.ovs.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.quorate.fabric.hosts.step.StepReport;
-import io.quorate.fabric.stream.ClientSocket;
-import io.quorate.fabric.stream.Joined;
-import io.quorate.fabric.stream.Segment;
-import io.quorate.fabric.stream.StreamEdge;
+import io.quorate.hosts.step.StepReport;
+import io.quorate.hosts.stream.ClientSocket;
+import io.quorate.hosts.stream.Joined;
+import io.quorate.hosts.stream.Segment;
+import io.quorate.hosts.stream.StreamEdge;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static io.quorate.ovs.server.PreloadedServer.PORT;
 import static io.quorate.ovs.server.PreloadedServer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.step.Revision;
-import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.hosts.step.Revision;
+import io.quorate.hosts.step.StepReport;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.util.List;

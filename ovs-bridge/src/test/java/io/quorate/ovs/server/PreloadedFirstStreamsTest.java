@@ -1,6 +1,6 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.hosts.step.Revision;
 import io.quorate.ovs.Live;
 import org.junit.jupiter.api.Tag;
 

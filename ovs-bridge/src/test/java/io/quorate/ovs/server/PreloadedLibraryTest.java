@@ -6,10 +6,10 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.hosts.step.Revision;
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fixture.Patience;
+import io.quorate.hosts.step.Revision;
+import io.quorate.hosts.step.Step;
+import io.quorate.hosts.step.StepReport;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static io.quorate.ovs.server.PreloadedServer.PORT;
 import static io.quorate.ovs.server.PreloadedServer.START_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.hosts.step.Step;
+import io.quorate.hosts.step.StepReport;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.net.DatagramSocket;

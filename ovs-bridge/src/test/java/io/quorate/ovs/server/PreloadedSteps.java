@@ -4,9 +4,9 @@ import static io.quorate.ovs.server.PreloadedServer.PORT;
 import static io.quorate.ovs.server.PreloadedServer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.step.Bundle;
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.hosts.step.Bundle;
+import io.quorate.hosts.step.Step;
+import io.quorate.hosts.step.StepReport;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,10 +4,10 @@ import static io.quorate.ovs.server.PreloadedEdge.SECOND_NS;
 import static io.quorate.ovs.server.PreloadedServer.SOURCES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.process.PreloadedLibrary;
-import io.quorate.fabric.stream.ClientSocket;
-import io.quorate.fabric.stream.Segment;
-import io.quorate.fabric.stream.StreamEdge.Trouble;
+import io.quorate.hosts.process.PreloadedLibrary;
+import io.quorate.hosts.stream.ClientSocket;
+import io.quorate.hosts.stream.Segment;
+import io.quorate.hosts.stream.StreamEdge.Trouble;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.server.PreloadedEdge.Client;
 import java.io.IOException;

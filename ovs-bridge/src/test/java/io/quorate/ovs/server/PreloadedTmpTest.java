@@ -4,8 +4,8 @@ import static io.quorate.ovs.server.PreloadedServer.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.hosts.step.Revision;
-import io.quorate.fabric.process.LibraryLines;
+import io.quorate.hosts.process.LibraryLines;
+import io.quorate.hosts.step.Revision;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package io.quorate.ovs.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.LoggedSteps;
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fixture.Programs;
+import io.quorate.hosts.LoggedSteps;
+import io.quorate.hosts.step.Step;
+import io.quorate.hosts.step.StepReport;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Files;

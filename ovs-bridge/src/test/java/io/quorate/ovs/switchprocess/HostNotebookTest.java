@@ -3,8 +3,8 @@ package io.quorate.ovs.switchprocess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.hosts.driver.HostEvent;
-import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.hosts.driver.HostEvent;
+import io.quorate.hosts.supervision.HostStatus;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.quorate.fabric.flow.FlowSyntax;
 import io.quorate.fabric.flow.Group;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.plan.FlowBook;
-import io.quorate.ovs.openflow.SwitchTables;
+import io.quorate.openflow.SwitchTables;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

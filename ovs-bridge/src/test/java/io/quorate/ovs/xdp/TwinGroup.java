@@ -1,11 +1,11 @@
 package io.quorate.ovs.xdp;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fastpath.FastPath;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.plan.Programs;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.fabric.switchprogram.VlanTag;

@@ -3,8 +3,8 @@ package io.quorate.ovs.xdp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.quorate.fabric.bpf.InterpretedProgram;
 import io.quorate.fabric.fastpath.LoadedProgram;
+import io.quorate.sim.bpf.InterpretedProgram;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;

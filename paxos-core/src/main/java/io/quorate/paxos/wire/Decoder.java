@@ -1,5 +1,4 @@
 package io.quorate.paxos.wire;
-import io.quorate.paxos.message.MessageSizes;
 
 import static io.quorate.paxos.wire.Layout.i32;
 import static io.quorate.paxos.wire.Layout.i64;
@@ -12,6 +11,7 @@ import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.message.Message.Refusal.Reason;
 import io.quorate.paxos.message.Message.Vote;
+import io.quorate.paxos.message.MessageSizes;
 import io.quorate.paxos.message.SnapshotName;
 import io.quorate.paxos.wire.Decoded.Malformed;
 import java.util.ArrayList;

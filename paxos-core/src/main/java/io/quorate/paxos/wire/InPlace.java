@@ -1,5 +1,4 @@
 package io.quorate.paxos.wire;
-import io.quorate.paxos.message.MessageSizes;
 
 import static io.quorate.paxos.wire.Layout.put16;
 import static io.quorate.paxos.wire.Layout.put32;
@@ -8,6 +7,7 @@ import static io.quorate.paxos.wire.Layout.put64;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Incarnations;
 import io.quorate.paxos.message.Envelope;
+import io.quorate.paxos.message.MessageSizes;
 import java.util.Arrays;
 
 /**

@@ -1,5 +1,4 @@
 package io.quorate.paxos.wire;
-import io.quorate.paxos.message.MessageSizes;
 
 import static io.quorate.paxos.wire.Layout.i32;
 import static io.quorate.paxos.wire.Layout.put16;
@@ -7,6 +6,7 @@ import static io.quorate.paxos.wire.Layout.put32;
 import static io.quorate.paxos.wire.Layout.u16;
 
 import io.quorate.paxos.Incarnations;
+import io.quorate.paxos.message.MessageSizes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package io.quorate.paxos.cluster;
-import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Configuration;
+import io.quorate.paxos.ConfigurationFormat;
 import io.quorate.paxos.Counters;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.Effect;

@@ -1,9 +1,9 @@
 package io.quorate.paxos.wire;
-import io.quorate.paxos.ConfigurationFormat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.paxos.Configuration;
+import io.quorate.paxos.ConfigurationFormat;
 import io.quorate.paxos.Quorums;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -1,7 +1,7 @@
 package io.quorate.store;
 
-import io.quorate.net.http.HttpServer;
 import io.quorate.node.NodeConfig;
+import io.quorate.store.http.HttpServer;
 import io.quorate.store.service.StoreLimits;
 
 /**

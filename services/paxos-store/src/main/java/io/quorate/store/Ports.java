@@ -1,7 +1,7 @@
 package io.quorate.store;
 
-import io.quorate.net.http.HttpServer;
-import io.quorate.net.http.ServerTls;
+import io.quorate.store.http.HttpServer;
+import io.quorate.store.http.ServerTls;
 import io.quorate.store.service.Url;
 import io.quorate.trunk.config.Address;
 import java.net.InetSocketAddress;

@@ -1,10 +1,10 @@
 package io.quorate.store;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.net.http.HttpServer;
-import io.quorate.net.http.ServerTls;
 import io.quorate.node.Node;
 import io.quorate.node.NodeConfig;
+import io.quorate.store.http.HttpServer;
+import io.quorate.store.http.ServerTls;
 import io.quorate.store.machine.CompactedHistory;
 import io.quorate.store.proto.Member;
 import io.quorate.store.rpc.Backlogs;

@@ -1,9 +1,9 @@
 package io.quorate.store;
 
-import io.quorate.net.http.HttpServer;
-import io.quorate.net.http.ServerTls;
 import io.quorate.node.NodeConfig;
 import io.quorate.store.access.Passwords;
+import io.quorate.store.http.HttpServer;
+import io.quorate.store.http.ServerTls;
 import io.quorate.store.service.Retention;
 import io.quorate.store.service.StoreLimits;
 import io.quorate.store.service.Url;

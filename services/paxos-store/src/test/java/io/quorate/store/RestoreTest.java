@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.node.Backup;
 import io.quorate.node.DataDirectory;
 import io.quorate.node.NodeConfig;

@@ -1,11 +1,11 @@
 package io.quorate.fabric.fault;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Tenant;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.file.Units;
 import io.quorate.paxos.Durability;
 import java.util.LinkedHashMap;
 import java.util.List;

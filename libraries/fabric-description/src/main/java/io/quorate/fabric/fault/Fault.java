@@ -1,12 +1,12 @@
 package io.quorate.fabric.fault;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.Units;
+import io.quorate.base.file.YamlFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.Units;
-import io.quorate.fabric.file.YamlFile;
 import java.util.List;
 import java.util.stream.Collectors;
 

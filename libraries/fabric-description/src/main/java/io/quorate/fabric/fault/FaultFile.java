@@ -1,10 +1,10 @@
 package io.quorate.fabric.fault;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.Units;
+import io.quorate.base.file.YamlFile;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.Units;
-import io.quorate.fabric.file.YamlFile;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package io.quorate.fabric.fault;
 
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.Entry;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;

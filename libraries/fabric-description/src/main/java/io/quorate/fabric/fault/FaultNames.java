@@ -1,15 +1,15 @@
 package io.quorate.fabric.fault;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.MemberHost;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.file.Units;
 import io.quorate.paxos.Durability;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.quorate.fabric.fault;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Units;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

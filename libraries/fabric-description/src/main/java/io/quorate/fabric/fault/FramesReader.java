@@ -1,7 +1,7 @@
 package io.quorate.fabric.fault;
 
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;

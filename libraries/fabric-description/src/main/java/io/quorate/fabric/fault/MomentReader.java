@@ -1,10 +1,10 @@
 package io.quorate.fabric.fault;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.Units;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Tenant;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.file.Units;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;

@@ -1,8 +1,8 @@
 package io.quorate.fabric.fault;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
 import java.util.ArrayList;
 import java.util.List;
 

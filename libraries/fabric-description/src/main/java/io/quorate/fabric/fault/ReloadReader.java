@@ -1,11 +1,11 @@
 package io.quorate.fabric.fault;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TopologyChange;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.YamlFile;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Objects;

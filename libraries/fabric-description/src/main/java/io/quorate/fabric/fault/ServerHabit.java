@@ -1,8 +1,8 @@
 package io.quorate.fabric.fault;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Nearest;
 import io.quorate.fabric.Service;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Nearest;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.fault;
 
-import io.quorate.fabric.file.Units;
+import io.quorate.base.file.Units;
 import org.jspecify.annotations.Nullable;
 
 /**

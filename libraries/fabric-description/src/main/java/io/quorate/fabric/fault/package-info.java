@@ -1,6 +1,6 @@
 /**
  * Faults as data: what may go wrong in a fabric and when. A schedule is written by hand in YAML or
- * drawn from a seed ({@code io.quorate.fabric.swarm}). Nothing here injects anything; the simulator
+ * drawn from a seed ({@code io.quorate.sim.swarm}). Nothing here injects anything; the simulator
  * (and the live bridge) carry a schedule out.
  *
  * <p>{@code FaultKinds} has each kind's word, and {@code FaultTable} says what the kind does.
@@ -115,7 +115,9 @@
  * node. Write {@code leader in group 1} for the role. With the habit {@code bad-disk}, the faults
  * {@code disk-lost} and {@code disk-set-back} need names.
  *
- * <p>Internal: may change in any version, except for {@code Change}, {@code Fault}, {@code FaultSchedule}, {@code FrameHarm}, {@code Moment}, {@code NthFrame}, {@code ServerHabit}, {@code TimedFault} and {@code TimedMoment}, which are offered to programs.
+ * <p>Internal: may change in any version, except for {@code Change}, {@code Fault}, {@code
+ * FaultSchedule}, {@code FrameHarm}, {@code Moment}, {@code NthFrame}, {@code ServerHabit}, {@code
+ * TimedFault} and {@code TimedMoment}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.fault;

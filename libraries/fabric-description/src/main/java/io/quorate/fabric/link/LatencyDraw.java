@@ -1,7 +1,7 @@
 package io.quorate.fabric.link;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Latency;
-import io.quorate.fabric.random.SeededRandom;
 
 /** Draws propagation delays from one distribution. */
 @FunctionalInterface

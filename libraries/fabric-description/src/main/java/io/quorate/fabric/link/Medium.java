@@ -1,11 +1,11 @@
 package io.quorate.fabric.link;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FrameHarm;
 import io.quorate.fabric.fault.NthFrame;
 import io.quorate.fabric.packet.Ipv4;
-import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.machines;
 
-import io.quorate.fabric.random.SeededRandom;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.paxos.Bootstrap;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.quorate.fabric.pipeline;
 
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.Entry;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.quorate.fabric.pipeline;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Nearest;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Nearest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

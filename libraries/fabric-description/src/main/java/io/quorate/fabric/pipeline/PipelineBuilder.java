@@ -1,9 +1,9 @@
 package io.quorate.fabric.pipeline;
 
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.ProgramLine;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.YamlFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.ProgramLine;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.quorate.fabric.pipeline;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

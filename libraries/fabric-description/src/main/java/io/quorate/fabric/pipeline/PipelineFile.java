@@ -1,10 +1,10 @@
 package io.quorate.fabric.pipeline;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.YamlFile;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import java.util.List;
 
 /**

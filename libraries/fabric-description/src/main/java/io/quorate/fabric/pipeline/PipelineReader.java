@@ -1,7 +1,7 @@
 package io.quorate.fabric.pipeline;
 
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.pipeline;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 
 /**
  * Where a pipeline comes from: a fabric file, a file that holds nothing but the apps, or code. A

@@ -1,8 +1,8 @@
 package io.quorate.fabric.pipeline;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Units;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Units;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,8 @@
  * io.quorate.fabric.pipeline.PipelineSource}) and checked as a graph. Nothing here knows fabrics,
  * flow entries or the apps' code. {@code docs/files/pipeline.md} describes the file.
  *
- * <p>Offered to programs, except for {@code PipelineFile}, {@code PipelinePicture} and {@code TablesFile}.
+ * <p>Offered to programs, except for {@code PipelineFile}, {@code PipelinePicture} and {@code
+ * TablesFile}.
  */
 @NullMarked
 package io.quorate.fabric.pipeline;

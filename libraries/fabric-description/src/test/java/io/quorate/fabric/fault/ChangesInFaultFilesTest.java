@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Quorums;
 import java.util.List;

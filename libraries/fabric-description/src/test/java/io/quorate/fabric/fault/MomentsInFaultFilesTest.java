@@ -3,8 +3,8 @@ package io.quorate.fabric.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.file.BadFile;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

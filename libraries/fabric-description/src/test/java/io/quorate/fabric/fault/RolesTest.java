@@ -3,11 +3,11 @@ package io.quorate.fabric.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TestFabrics;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -3,12 +3,12 @@ package io.quorate.fabric.machines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Machines;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,9 +2,9 @@ package io.quorate.fabric.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -21,5 +21,4 @@ public record PacketIn(
     TunnelKey tunnel) {
   public static final int ACTION = 1;
   public static final int INVALID_TTL = 2;
-
 }

@@ -7,7 +7,8 @@
  * <p>The simulator's switches and the live bridge both use this package. It depends on neither of
  * them, nor on Paxos, and takes the time as a parameter.
  *
- * <p>Offered to programs, except for {@code FlowStatement}, {@code FlowSyntax}, {@code FlowSyntaxException}, {@code PacketText} and {@code Ports}.
+ * <p>Offered to programs, except for {@code FlowStatement}, {@code FlowSyntax}, {@code
+ * FlowSyntaxException}, {@code PacketText} and {@code Ports}.
  */
 @NullMarked
 package io.quorate.fabric.flow;

@@ -7,7 +7,8 @@
  * holds all of it, and returns -1 otherwise. Nothing here throws because of a frame's contents, or
  * knows who sends frames and why.
  *
- * <p>Internal: may change in any version, except for {@code Bits128} and {@code Frame}, which are offered to programs.
+ * <p>Internal: may change in any version, except for {@code Bits128} and {@code Frame}, which are
+ * offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.packet;

@@ -52,13 +52,15 @@ class SwitchActionsTest {
     assertThat(s1.send(1, UDP)).containsOnlyKeys(2);
     String whole = HexFormat.of().formatHex(UDP);
     assertThat(s1.packetIns)
-        .containsEntry(new PacketIn(62, 1, 0, 7, PacketIn.ACTION, 0, TunnelKey.NONE), whole.substring(0, 40))
+        .containsEntry(
+            new PacketIn(62, 1, 0, 7, PacketIn.ACTION, 0, TunnelKey.NONE), whole.substring(0, 40))
         .containsEntry(new PacketIn(62, 1, 0, 7, PacketIn.ACTION, 3, TunnelKey.NONE), whole);
     s1.packetIns.clear();
     byte[] last = UDP.clone();
     Ipv4.setTtl(last, 14, 1);
     assertThat(s1.send(1, last)).isEmpty();
-    assertThat(s1.packetIns).containsOnlyKeys(new PacketIn(62, 1, 0, 0, PacketIn.INVALID_TTL, 0, TunnelKey.NONE));
+    assertThat(s1.packetIns)
+        .containsOnlyKeys(new PacketIn(62, 1, 0, 0, PacketIn.INVALID_TTL, 0, TunnelKey.NONE));
   }
 
   @Test

@@ -19,7 +19,7 @@ public record OwnProtocol(
   /**
    * Loads the protocol's class.
    *
-   * @throws io.quorate.fabric.file.BadFile if the class is missing or unusable
+   * @throws io.quorate.base.file.BadFile if the class is missing or unusable
    */
   public static OwnProtocol load(Protocol spoken, String source) {
     return new OwnProtocol(spoken, ServiceSource.loadProtocol(source), source);

@@ -1,5 +1,7 @@
 package io.quorate.fabric.app;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.base.text.Printable;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.model.Model;
@@ -7,8 +9,6 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.breach.ServiceFailure;
 import io.quorate.fabric.client.RequestSource;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.server.LoneCopy;
 import io.quorate.fabric.server.RequestModel;

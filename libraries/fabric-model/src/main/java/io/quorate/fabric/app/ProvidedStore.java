@@ -1,10 +1,10 @@
 package io.quorate.fabric.app;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.client.RequestSource;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.random.SeededRandom;
 import java.util.ServiceLoader;
 
 /**

@@ -1,8 +1,8 @@
 package io.quorate.fabric.app;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.file.Units;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.Units;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -63,7 +63,7 @@ public record Cause(
   /**
    * Returns the cause of a run's failure, or null if it did not fail.
    *
-   * @throws io.quorate.fabric.file.BadFile if a file is damaged
+   * @throws io.quorate.base.file.BadFile if a file is damaged
    */
   public static @Nullable Cause of(SavedRun run) {
     if (run.isOfService() && !run.histories().isEmpty()) {

@@ -30,7 +30,7 @@ public final class CauseText {
   /**
    * Explains a run directory.
    *
-   * @throws io.quorate.fabric.file.BadFile if it is not a run directory, or a file is damaged
+   * @throws io.quorate.base.file.BadFile if it is not a run directory, or a file is damaged
    */
   public static CauseText of(Path directory) {
     return of(SavedRun.open(directory));

@@ -1,10 +1,10 @@
 package io.quorate.fabric.cause;
 
 import io.quorate.base.disk.UncheckedIo;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,5 +1,7 @@
 package io.quorate.fabric.cause;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
 import io.quorate.check.history.History;
@@ -10,8 +12,6 @@ import io.quorate.check.report.Findings;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.breach.Invariant;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.trace.TimelineReader;

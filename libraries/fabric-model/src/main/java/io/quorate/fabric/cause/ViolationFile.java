@@ -1,12 +1,12 @@
 package io.quorate.fabric.cause;
 
 import io.quorate.base.disk.FileErrors;
+import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonKey;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.breach.Breach;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.observe.Violation;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.quorate.fabric.client;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Reads;
@@ -13,7 +14,6 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.time.Agenda;
 import io.quorate.fabric.trace.TraceLog;
 import io.quorate.spi.StreamService;

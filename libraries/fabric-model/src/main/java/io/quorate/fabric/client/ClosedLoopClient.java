@@ -1,7 +1,7 @@
 package io.quorate.fabric.client;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.time.Agenda;
 import io.quorate.fabric.time.EventTarget;
 import io.quorate.fabric.trace.TraceEvent;

@@ -1,8 +1,8 @@
 package io.quorate.fabric.client;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.app.OwnService;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.server.DnsZone;
 
 /** Generates queries for the first so many names and addresses of the {@link DnsZone}. */

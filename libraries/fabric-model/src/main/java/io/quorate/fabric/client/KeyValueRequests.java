@@ -1,11 +1,11 @@
 package io.quorate.fabric.client;
 
+import io.quorate.base.index.LongMap;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.index.LongMap;
-import io.quorate.fabric.random.SeededRandom;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;

@@ -1,13 +1,13 @@
 package io.quorate.fabric.client;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.random.SeededRandom;
 
 /**
  * How a workload's rate is shared among the client hosts of a service. Each host that asks has an

@@ -3,7 +3,7 @@ package io.quorate.fabric.client;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.RealServer;
-import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.hosts.driver.RequestId;
 import org.jspecify.annotations.Nullable;
 
 /** The ids by which a fabric must recognise the retries of the built-in clients. */

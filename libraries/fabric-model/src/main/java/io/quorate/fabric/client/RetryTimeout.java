@@ -1,7 +1,7 @@
 package io.quorate.fabric.client;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.random.SeededRandom;
 
 /**
  * The time that a client waits for a reply before it retries. Simulated runs use the workload's

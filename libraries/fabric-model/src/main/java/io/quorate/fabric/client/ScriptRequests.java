@@ -1,10 +1,10 @@
 package io.quorate.fabric.client;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.app.Dialect;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.RealServer;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.script.Mark;
 import io.quorate.fabric.script.RequestScript;
 import io.quorate.fabric.script.ScriptLine;

@@ -1,7 +1,7 @@
 package io.quorate.fabric.measure;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Units;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Units;
 import org.jspecify.annotations.Nullable;
 
 /**

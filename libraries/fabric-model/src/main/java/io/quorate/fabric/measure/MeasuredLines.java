@@ -4,8 +4,8 @@ import static io.quorate.fabric.report.Line.counted;
 import static io.quorate.fabric.report.Line.object;
 import static io.quorate.fabric.report.RunLines.ms;
 
+import io.quorate.base.file.Units;
 import io.quorate.check.history.History;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import java.math.BigDecimal;

@@ -1,5 +1,6 @@
 package io.quorate.fabric.measure;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
 import io.quorate.check.history.Operation;
@@ -8,7 +9,6 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.client.OfferedRate;
-import io.quorate.fabric.random.SeededRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,7 +3,8 @@
  * this code, so their figures can be compared. Start at {@code Measurement}; {@code MeasuredLines}
  * words it. Nothing here reads a clock.
  *
- * <p>Internal: may change in any version, except for {@code MeasureOptions} and {@code Measurement}, which are offered to programs.
+ * <p>Internal: may change in any version, except for {@code MeasureOptions} and {@code
+ * Measurement}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.measure;

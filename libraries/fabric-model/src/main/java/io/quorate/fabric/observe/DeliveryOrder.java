@@ -1,7 +1,7 @@
 package io.quorate.fabric.observe;
 
+import io.quorate.base.index.LongMap;
 import io.quorate.fabric.breach.Invariant;
-import io.quorate.fabric.index.LongMap;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution;

@@ -1,7 +1,7 @@
 package io.quorate.fabric.observe;
 
-import io.quorate.fabric.index.LongMap;
-import io.quorate.fabric.index.SequenceMap;
+import io.quorate.base.index.LongMap;
+import io.quorate.base.index.SequenceMap;
 
 /** Values by an owner (a session, ballot or node) and a number that the owner counts up. */
 public final class SequenceTable<V> {

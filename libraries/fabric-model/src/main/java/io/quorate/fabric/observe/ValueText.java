@@ -1,6 +1,6 @@
 package io.quorate.fabric.observe;
 
-import io.quorate.fabric.hosts.site.Payloads;
+import io.quorate.hosts.site.Payloads;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.quorate.fabric.operate;
-import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.fault.Change;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Configuration;
+import io.quorate.paxos.ConfigurationFormat;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message.Refusal;
 import java.util.ArrayDeque;

@@ -1,10 +1,10 @@
 package io.quorate.fabric.report;
 
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Costs;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.MemberHost;
-import io.quorate.fabric.file.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -10,8 +10,8 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.plan.GroupCapacity;
+import io.quorate.hosts.ServiceHosts;
 import java.util.Set;
 
 /**

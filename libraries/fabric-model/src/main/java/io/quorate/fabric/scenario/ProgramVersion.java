@@ -2,8 +2,8 @@ package io.quorate.fabric.scenario;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.file.Entry;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -33,7 +33,13 @@ public final class ProgramVersion {
 
   /** What decides a run, and is the same however it was packaged. */
   private static final List<String> CLASSES =
-      List.of("io/quorate/paxos/", "io/quorate/fabric/", "io/quorate/spi/");
+      List.of(
+          "io/quorate/paxos/",
+          "io/quorate/fabric/",
+          "io/quorate/hosts/",
+          "io/quorate/sim/",
+          "io/quorate/base/",
+          "io/quorate/spi/");
 
   private static final String NOT_PACKAGED = "0";
 
@@ -46,10 +52,7 @@ public final class ProgramVersion {
 
   /** The core, what a fabric does, and the simulator, where there is one: these decide a run. */
   private static final List<String> DECISIVE =
-      List.of(
-          "io.quorate.paxos.Replica",
-          "io.quorate.fabric.Fabric",
-          "io.quorate.fabric.sim.Simulator");
+      List.of("io.quorate.paxos.Replica", "io.quorate.fabric.Fabric", "io.quorate.sim.Simulator");
 
   public static String current() {
     return Current.TEXT;

@@ -5,12 +5,12 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.plan.GroupCapacity;
 import io.quorate.fabric.plan.RoundTrips;
-import io.quorate.fabric.stream.StreamEdge;
 import io.quorate.fabric.switchcontrol.FlowReconciler;
 import io.quorate.fabric.switchprogram.WayToLeader;
+import io.quorate.hosts.ServiceHosts;
+import io.quorate.hosts.stream.StreamEdge;
 
 /**
  * The time within which a request must be answered while a {@link HealthyQuorum} can serve it.

@@ -1,7 +1,7 @@
 package io.quorate.fabric.script;
 
+import io.quorate.base.file.Units;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.file.Units;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

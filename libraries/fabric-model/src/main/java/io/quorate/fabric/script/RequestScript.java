@@ -1,10 +1,10 @@
 package io.quorate.fabric.script;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.Units;
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.qualify.Recording;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.Units;
+import io.quorate.hosts.qualify.Recording;
+import io.quorate.hosts.step.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.quorate.fabric.script;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Units;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Units;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

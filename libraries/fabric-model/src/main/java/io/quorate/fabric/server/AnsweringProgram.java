@@ -4,9 +4,9 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.UdpService;
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.hosts.step.StepReport;
-import io.quorate.fabric.hosts.step.SteppedServer;
+import io.quorate.hosts.step.Step;
+import io.quorate.hosts.step.StepReport;
+import io.quorate.hosts.step.SteppedServer;
 import io.quorate.spi.TimedService;
 
 /** Runs a service that only answers, on one port, under the log's clock. */

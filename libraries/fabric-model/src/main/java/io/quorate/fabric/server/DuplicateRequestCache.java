@@ -1,7 +1,7 @@
 package io.quorate.fabric.server;
 
-import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.random.TextDigest;
+import io.quorate.base.random.SeededRandom;
+import io.quorate.base.random.TextDigest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;

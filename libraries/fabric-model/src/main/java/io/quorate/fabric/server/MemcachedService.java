@@ -1,8 +1,8 @@
 package io.quorate.fabric.server;
 
+import io.quorate.base.random.SeededRandom;
+import io.quorate.base.random.TextDigest;
 import io.quorate.fabric.app.UdpService;
-import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.random.TextDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.quorate.fabric.server;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Nearest;
 import io.quorate.check.model.Model;
 import io.quorate.fabric.app.OwnService;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Nearest;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.TextService;

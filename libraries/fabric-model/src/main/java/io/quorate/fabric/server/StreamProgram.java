@@ -1,8 +1,8 @@
 package io.quorate.fabric.server;
 
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.fabric.stream.ServerConnection;
-import io.quorate.fabric.stream.ServerStreams;
+import io.quorate.hosts.stream.ServerConnection;
+import io.quorate.hosts.stream.ServerStreams;
 import io.quorate.spi.StreamService;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;

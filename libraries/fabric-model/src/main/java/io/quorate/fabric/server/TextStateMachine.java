@@ -1,8 +1,8 @@
 package io.quorate.fabric.server;
 
+import io.quorate.base.random.SeededRandom;
+import io.quorate.base.random.TextDigest;
 import io.quorate.fabric.app.OwnService;
-import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.random.TextDigest;
 import io.quorate.paxos.machine.SnapshotReader;
 import io.quorate.paxos.machine.SnapshotWriter;
 import io.quorate.paxos.machine.StateMachine;

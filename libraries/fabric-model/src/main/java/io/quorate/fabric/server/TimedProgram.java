@@ -1,11 +1,11 @@
 package io.quorate.fabric.server;
 
 import io.quorate.fabric.app.OwnService;
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.hosts.step.StepReport;
-import io.quorate.fabric.hosts.step.SteppedServer;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.fabric.stream.ServerStreams;
+import io.quorate.hosts.step.Step;
+import io.quorate.hosts.step.StepReport;
+import io.quorate.hosts.step.SteppedServer;
+import io.quorate.hosts.stream.ServerStreams;
 import io.quorate.spi.ServiceContext;
 import io.quorate.spi.StreamService;
 import io.quorate.spi.TimedService;

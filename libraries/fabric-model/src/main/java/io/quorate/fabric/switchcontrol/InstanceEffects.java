@@ -2,8 +2,8 @@ package io.quorate.fabric.switchcontrol;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.fastpath.FastPath;
-import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.switchprogram.ProgramHost;
+import io.quorate.hosts.driver.HostEvent;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;

@@ -2,9 +2,9 @@ package io.quorate.fabric.switchcontrol;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
+import io.quorate.fabric.auth.FrameSeal;
+import io.quorate.fabric.auth.GroupKey;
 import io.quorate.fabric.switchprogram.VlanTag;
-import io.quorate.ovs.auth.FrameSeal;
-import io.quorate.ovs.auth.GroupKey;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;

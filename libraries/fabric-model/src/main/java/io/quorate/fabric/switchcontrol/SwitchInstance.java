@@ -1,16 +1,15 @@
 package io.quorate.fabric.switchcontrol;
 
+import io.quorate.base.program.LogDisk;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fastpath.FastPath;
 import io.quorate.fabric.fastpath.LoadedProgram;
 import io.quorate.fabric.flow.Verdict;
-import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
-import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.HostSide;
 import io.quorate.fabric.switchprogram.Journal;
@@ -23,6 +22,7 @@ import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.fabric.switchprogram.WayToLeader;
+import io.quorate.hosts.driver.HostSetup;
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;

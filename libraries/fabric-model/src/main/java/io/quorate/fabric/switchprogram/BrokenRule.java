@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** Ends a step in which an invariant does not hold. */
 public final class BrokenRule extends RuntimeException {
-  private static final String DRIVER = "io\\.quorate\\.fabric\\.(sim|explore|nodes)\\..*";
+  private static final String DRIVER = "io\\.quorate\\.sim\\.((explore|nodes)\\.)?[A-Z].*";
   private static final int CALLERS_MAX = 8;
 
   private final transient Breach breach;

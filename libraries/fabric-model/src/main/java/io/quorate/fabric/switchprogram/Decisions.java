@@ -1,8 +1,8 @@
 package io.quorate.fabric.switchprogram;
-import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.paxos.Configuration;
+import io.quorate.paxos.ConfigurationFormat;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution;

@@ -1,9 +1,9 @@
 package io.quorate.fabric.switchprogram;
 
+import io.quorate.base.index.LongMap;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.site.OutsideClients;
-import io.quorate.fabric.index.LongMap;
+import io.quorate.hosts.site.OutsideClients;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +36,6 @@ public final class Directory {
   public List<Host> serviceHosts() {
     return serviceHosts;
   }
-
-
 
   /** MAC address behind an IPv4 address of the fabric, the service's included; -1 if unknown. */
   public long mac(int ipv4) {

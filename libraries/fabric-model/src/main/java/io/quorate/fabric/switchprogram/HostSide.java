@@ -1,11 +1,11 @@
 package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.flow.Verdict;
-import io.quorate.fabric.hosts.LogStatus;
-import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.packet.Frame;
-import io.quorate.fabric.stream.StreamEdge;
+import io.quorate.hosts.LogStatus;
+import io.quorate.hosts.driver.RestartOrder;
+import io.quorate.hosts.stream.StreamEdge;
+import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
 import java.util.List;

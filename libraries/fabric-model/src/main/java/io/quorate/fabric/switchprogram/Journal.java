@@ -1,6 +1,6 @@
 package io.quorate.fabric.switchprogram;
 
-import io.quorate.fabric.program.LogDisk;
+import io.quorate.base.program.LogDisk;
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.message.Message;

@@ -1,7 +1,7 @@
 package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.hosts.driver.HostEvent;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.switchprogram;
 
-import io.quorate.fabric.random.SeededRandom;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.paxos.Configuration;
 import io.quorate.spi.Feature;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.quorate.fabric.switchprogram;
 
+import io.quorate.base.program.LogDisk;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Addressing;
-import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.switchprogram;
 
-import io.quorate.fabric.hosts.ServiceHosts;
+import io.quorate.hosts.ServiceHosts;
 
 /**
  * The state of a switch's programs that survives a restart: delivery progress and the last numbers

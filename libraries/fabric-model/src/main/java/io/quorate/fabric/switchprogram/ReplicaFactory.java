@@ -1,9 +1,9 @@
 package io.quorate.fabric.switchprogram;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.paxos.Limits;
 import io.quorate.paxos.ReadRules;
 import io.quorate.paxos.Replica;

@@ -1,9 +1,9 @@
 package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.hosts.site.Payloads;
 import io.quorate.fabric.packet.Udp;
-import io.quorate.fabric.stream.Segment;
+import io.quorate.hosts.site.Payloads;
+import io.quorate.hosts.stream.Segment;
 import io.quorate.paxos.machine.Sessions;
 
 /**

@@ -1,6 +1,6 @@
 /**
  * The switch programs behind {@code run_code:N}. They wrap client packets ({@code Ingress}), order
- * them ({@code PaxosProcess}), and hand them and the hosts' replies to {@code fabric.hosts} ({@code
+ * them ({@code PaxosProcess}), and hand them and the hosts' replies to {@code hosts} ({@code
  * LoggedHostSide}).
  *
  * <p>{@code SwitchPrograms} picks the program for a frame. A durable member's effects wait in its

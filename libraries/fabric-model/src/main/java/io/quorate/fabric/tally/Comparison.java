@@ -1,9 +1,9 @@
 package io.quorate.fabric.tally;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.CountedFlow;
 import java.nio.file.Files;
 import java.nio.file.Path;

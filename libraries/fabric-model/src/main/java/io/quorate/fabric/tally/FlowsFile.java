@@ -1,6 +1,6 @@
 package io.quorate.fabric.tally;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.flow.CountedFlow;
 import io.quorate.fabric.flow.FlowSyntaxException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.quorate.fabric.tally;
 
 import io.quorate.base.disk.FileErrors;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.quorate.fabric.tally;
 
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Udp;

@@ -56,7 +56,7 @@ public final class PerfettoWriter {
    *
    * @param nodes the preferred order of the nodes
    * @return the number of events and spans written
-   * @throws io.quorate.fabric.file.BadFile if the timeline is unreadable or malformed
+   * @throws io.quorate.base.file.BadFile if the timeline is unreadable or malformed
    * @throws UncheckedIOException if the output fails
    */
   public static long write(

@@ -1,7 +1,7 @@
 package io.quorate.fabric.trace;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

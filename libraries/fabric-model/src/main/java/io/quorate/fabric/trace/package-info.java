@@ -3,7 +3,8 @@
  * This package depends on neither the simulator nor sockets, so simulated and live fabrics produce
  * the same formats.
  *
- * <p>Internal: may change in any version, except for {@code PcapngWriter}, {@code TraceEvent} and {@code TraceLog}, which are offered to programs.
+ * <p>Internal: may change in any version, except for {@code PcapngWriter}, {@code TraceEvent} and
+ * {@code TraceLog}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.trace;

@@ -2,6 +2,7 @@ package io.quorate.fabric.verdict;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
+import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
@@ -15,7 +16,6 @@ import io.quorate.check.report.FailingStretch;
 import io.quorate.check.report.Findings;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.RunLines;
 import java.io.IOException;
 import java.nio.file.Files;

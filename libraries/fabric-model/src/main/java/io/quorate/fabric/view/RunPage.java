@@ -1,5 +1,6 @@
 package io.quorate.fabric.view;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.check.report.HistoryPart;
 import io.quorate.check.report.Page;
 import io.quorate.fabric.Fabric;
@@ -10,7 +11,6 @@ import io.quorate.fabric.Tenant;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.ClientNames;
 import io.quorate.fabric.cause.SavedRun;
-import io.quorate.fabric.file.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class RunPage {
    * events, from {@code fromNs} on.
    *
    * @param cause the result of {@link Cause#of} for the run
-   * @throws io.quorate.fabric.file.BadFile if a file of the run is damaged
+   * @throws io.quorate.base.file.BadFile if a file of the run is damaged
    * @throws java.io.UncheckedIOException if the page cannot be written
    */
   public static void write(

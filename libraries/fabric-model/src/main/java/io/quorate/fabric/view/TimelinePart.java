@@ -1,12 +1,12 @@
 package io.quorate.fabric.view;
 
 import io.quorate.base.disk.FileErrors;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.check.collect.LongList;
 import io.quorate.check.report.Page;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.SavedRun;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.tally.SlotsFile;
 import io.quorate.fabric.trace.TraceEvent;
 import java.io.BufferedReader;

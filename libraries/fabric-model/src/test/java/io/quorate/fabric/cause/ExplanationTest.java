@@ -3,9 +3,9 @@ package io.quorate.fabric.cause;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
-import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.quorate.fabric.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.random.SeededRandom;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 

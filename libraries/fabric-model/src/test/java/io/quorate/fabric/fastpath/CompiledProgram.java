@@ -27,7 +27,8 @@ public final class CompiledProgram {
 
   public static String source() {
     try {
-      return Files.readString(TestFabrics.root().resolve("libraries/fabric-model/src/main/c/phase2.c"));
+      return Files.readString(
+          TestFabrics.root().resolve("libraries/fabric-model/src/main/c/phase2.c"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

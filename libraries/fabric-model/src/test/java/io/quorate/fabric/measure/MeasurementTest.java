@@ -3,12 +3,12 @@ package io.quorate.fabric.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.client.OfferedRate;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunOutcome;
 import java.io.IOException;

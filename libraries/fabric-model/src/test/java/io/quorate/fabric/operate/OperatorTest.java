@@ -1,5 +1,4 @@
 package io.quorate.fabric.operate;
-import io.quorate.paxos.ConfigurationFormat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.fault.Change;
 import io.quorate.paxos.Configuration;
+import io.quorate.paxos.ConfigurationFormat;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Sessions;
 import io.quorate.paxos.message.Message.Refusal;

@@ -3,9 +3,9 @@ package io.quorate.fabric.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.random.SeededRandom;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.random.SeededRandom;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;

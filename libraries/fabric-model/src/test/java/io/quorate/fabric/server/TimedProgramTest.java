@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.hosts.step.StepReport;
-import io.quorate.fabric.hosts.step.SteppedServer;
+import io.quorate.hosts.step.Step;
+import io.quorate.hosts.step.StepReport;
+import io.quorate.hosts.step.SteppedServer;
 import io.quorate.spi.ServiceContext;
 import io.quorate.spi.TimedService;
 import java.net.InetSocketAddress;

@@ -2,10 +2,10 @@ package io.quorate.fabric.switchcontrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.TestFabrics;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchcontrol.SwitchInstance.DiskChange;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.HandDisk;

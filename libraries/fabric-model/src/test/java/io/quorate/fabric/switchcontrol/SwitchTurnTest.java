@@ -2,19 +2,19 @@ package io.quorate.fabric.switchcontrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.auth.FrameSeal;
+import io.quorate.fabric.auth.GroupKey;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.HandDisk;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
-import io.quorate.ovs.auth.FrameSeal;
-import io.quorate.ovs.auth.GroupKey;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Event;

@@ -2,7 +2,7 @@ package io.quorate.fabric.switchprogram;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.program.LogDisk;
+import io.quorate.base.program.LogDisk;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

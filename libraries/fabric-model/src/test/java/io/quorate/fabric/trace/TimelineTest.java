@@ -3,7 +3,7 @@ package io.quorate.fabric.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.quorate.node.backups;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.node.Backup;
 import io.quorate.node.NewGroup;
 import io.quorate.node.NodeConfig;

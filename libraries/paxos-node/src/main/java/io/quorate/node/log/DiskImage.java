@@ -2,7 +2,7 @@ package io.quorate.node.log;
 
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.quorate.node.log;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.paxos.store.RecordCodec;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

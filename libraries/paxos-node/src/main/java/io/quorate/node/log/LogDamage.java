@@ -1,7 +1,7 @@
 package io.quorate.node.log;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.store.RecordCodec;

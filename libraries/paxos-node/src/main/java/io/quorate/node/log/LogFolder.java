@@ -2,7 +2,7 @@ package io.quorate.node.log;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

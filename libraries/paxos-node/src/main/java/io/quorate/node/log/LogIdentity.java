@@ -1,6 +1,6 @@
 package io.quorate.node.log;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 
 /**
  * Names the owner of a log. Opening another member's promises and votes would break agreement.

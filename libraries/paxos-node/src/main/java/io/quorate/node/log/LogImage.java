@@ -1,7 +1,7 @@
 package io.quorate.node.log;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.program.LogDisk;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.program.LogDisk;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.quorate.node.log;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

@@ -18,7 +18,8 @@
  * acknowledged. The mark itself is not synced: it is current after a killed process, and may be a
  * few syncs old after a power cut, but it is never too high.
  *
- * <p>Internal: may change in any version, except for {@code Disk} and {@code SnapshotFiles}, which are offered to programs.
+ * <p>Internal: may change in any version, except for {@code Disk} and {@code SnapshotFiles}, which
+ * are offered to programs.
  */
 @NullMarked
 package io.quorate.node.log;

@@ -2,8 +2,8 @@ package io.quorate.node.status;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.net.socket.SocketFile;
+import io.quorate.base.file.BadFile;
+import io.quorate.trunk.socket.SocketFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.BindException;

@@ -5,7 +5,7 @@ import static io.quorate.node.log.SharedLogTest.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.paxos.store.StoreRecord;
 import java.io.IOException;
 import java.io.InputStream;

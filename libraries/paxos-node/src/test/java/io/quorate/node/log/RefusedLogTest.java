@@ -3,7 +3,7 @@ package io.quorate.node.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.store.RecordCodec;

@@ -15,7 +15,6 @@ import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,7 +110,6 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
         }
       }
     }
-
   }
 
   /** The lease time, the name servers and the domain hold for all pools. */
@@ -133,7 +131,6 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
         }
       }
     }
-
   }
 
   private static final PacketIns REQUESTS = new PacketIns(0, PacketIns.Mark.SHARED);

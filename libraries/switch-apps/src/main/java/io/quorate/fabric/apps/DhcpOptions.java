@@ -1,7 +1,7 @@
 package io.quorate.fabric.apps;
 
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.apps.DhcpApp.Route;
-import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.packet.Dhcp;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.apps;
 
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.switchapp.Default;
 import io.quorate.fabric.switchapp.FabricView;
@@ -72,7 +72,6 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
   /** What the tenant's clients send to {@code from} goes to the server {@code to}. */
   public record Forward(
       @Default("tcp") Transport protocol, Endpoint from, Endpoint to, Optional<String> tenant) {
-
 
     boolean leadsTo(Packet packet) {
       return packet.destinationIp().equals(Optional.of(to.ip()))

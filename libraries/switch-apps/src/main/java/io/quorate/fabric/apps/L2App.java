@@ -41,9 +41,7 @@ public class L2App implements SwitchApp<L2App.Config> {
   public record Config(
       @Range(min = 1, max = 50_000) @Default("1000") int addresses,
       @Range(min = 1, max = 65_535) @Default("300s") Duration forget,
-      @Default("no") boolean shortestPaths) {
-
-  }
+      @Default("no") boolean shortestPaths) {}
 
   /** Differs from the bases with which switches choose a path, so the choices are independent. */
   private static final int AGGREGATE_BASIS = 0xffff;

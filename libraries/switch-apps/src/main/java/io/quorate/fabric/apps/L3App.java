@@ -54,7 +54,6 @@ public class L3App implements SwitchApp<L3App.Config> {
             address + " is not a host's address; write the gateway's address, like 10.0.1.1/24");
       }
     }
-
   }
 
   /** A subnet behind another router. */

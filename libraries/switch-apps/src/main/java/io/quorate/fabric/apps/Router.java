@@ -1,8 +1,8 @@
 package io.quorate.fabric.apps;
 
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.apps.L3App.Gateway;
 import io.quorate.fabric.apps.L3App.Route;
-import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Port;

@@ -1,11 +1,11 @@
 package io.quorate.fabric.apps;
 
+import io.quorate.base.random.TextDigest;
 import io.quorate.fabric.apps.L3App.Gateway;
 import io.quorate.fabric.apps.L3App.Route;
 import io.quorate.fabric.apps.Neighbours.Found;
 import io.quorate.fabric.apps.Neighbours.Overrun;
 import io.quorate.fabric.packet.Ipv4;
-import io.quorate.fabric.random.TextDigest;
 import io.quorate.fabric.switchapp.AddressLease;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;

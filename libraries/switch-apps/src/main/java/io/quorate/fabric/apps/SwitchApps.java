@@ -1,8 +1,8 @@
 package io.quorate.fabric.apps;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Nearest;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Nearest;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.fabric.pipeline.PipelineSource;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.apps;
 
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.switchapp.Default;
 import io.quorate.fabric.switchapp.FabricView;

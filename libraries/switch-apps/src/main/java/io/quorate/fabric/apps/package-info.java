@@ -31,7 +31,8 @@
  * for each kind of packet. While a switch is cut off from the controller, the switch goes on
  * switching and routing, but DHCP and rerouting wait.
  *
- * <p>Internal: may change in any version, except for {@code SwitchApps}, which is offered to programs.
+ * <p>Internal: may change in any version, except for {@code SwitchApps}, which is offered to
+ * programs.
  */
 @NullMarked
 package io.quorate.fabric.apps;

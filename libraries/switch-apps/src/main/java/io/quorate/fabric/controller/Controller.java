@@ -1,9 +1,9 @@
 package io.quorate.fabric.controller;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.apps.SwitchApps;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.flow.TunnelKey;

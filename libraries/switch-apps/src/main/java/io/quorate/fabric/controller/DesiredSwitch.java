@@ -1,6 +1,6 @@
 package io.quorate.fabric.controller;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Group;

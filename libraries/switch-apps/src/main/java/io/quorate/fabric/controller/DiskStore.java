@@ -1,7 +1,7 @@
 package io.quorate.fabric.controller;
 
 import io.quorate.base.disk.AtomicFile;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;

@@ -1,8 +1,8 @@
 package io.quorate.fabric.controller;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.plan.FlowBook;

@@ -1,12 +1,12 @@
 package io.quorate.fabric.plan;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.apps.SwitchApps;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.FlowEntry;
 import io.quorate.fabric.flow.FlowSyntax;

@@ -1,10 +1,10 @@
 package io.quorate.fabric.plan;
 
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.apps.SwitchApps;
-import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.switchapp.AppPipeline;
 import io.quorate.fabric.switchapp.Snapshot;

@@ -1,9 +1,9 @@
 package io.quorate.fabric.plan;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FlowLine;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.FlowStatement;

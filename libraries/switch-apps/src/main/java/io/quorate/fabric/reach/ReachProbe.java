@@ -1,10 +1,10 @@
 package io.quorate.fabric.reach;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Expectation;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.TransportPort;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.packet.Ipv4Address;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package io.quorate.fabric.sampling;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.export.CollectorChannel;
@@ -11,7 +12,6 @@ import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.FrameObserver;
 import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.flow.Ports;
-import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.quorate.fabric.sampling;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.export.Sflow;
 import io.quorate.fabric.export.SflowEncoder;
-import io.quorate.fabric.random.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
 /**

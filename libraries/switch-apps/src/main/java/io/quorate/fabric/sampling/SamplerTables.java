@@ -1,10 +1,10 @@
 package io.quorate.fabric.sampling;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.CountedFlow;
 import io.quorate.fabric.flow.Field;

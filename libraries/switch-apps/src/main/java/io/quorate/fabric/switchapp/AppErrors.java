@@ -1,7 +1,7 @@
 package io.quorate.fabric.switchapp;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.pipeline.App;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

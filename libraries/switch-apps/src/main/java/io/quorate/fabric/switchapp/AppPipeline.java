@@ -1,6 +1,6 @@
 package io.quorate.fabric.switchapp;
 
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package io.quorate.fabric.switchapp;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Fields;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.Units;
-import io.quorate.fabric.file.YamlFile;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Fields;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.Units;
+import io.quorate.base.file.YamlFile;
 import io.quorate.fabric.pipeline.App;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;

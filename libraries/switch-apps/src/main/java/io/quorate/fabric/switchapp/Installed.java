@@ -1,7 +1,7 @@
 package io.quorate.fabric.switchapp;
 
+import io.quorate.base.file.Entry;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Group;
 import io.quorate.fabric.flow.Meter;

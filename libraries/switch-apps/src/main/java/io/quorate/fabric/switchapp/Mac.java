@@ -1,6 +1,6 @@
 package io.quorate.fabric.switchapp;
 
-import io.quorate.fabric.file.AddressWords;
+import io.quorate.base.file.AddressWords;
 import io.quorate.fabric.packet.MacAddress;
 
 /** An Ethernet address; it prints as a flow entry needs it. */

@@ -1,6 +1,6 @@
 package io.quorate.fabric.switchapp;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.switchapp;
 
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.Entry;
 import io.quorate.fabric.packet.Ethernet;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.quorate.fabric.switchapp;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Names;

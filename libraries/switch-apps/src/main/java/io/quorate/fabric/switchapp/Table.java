@@ -1,11 +1,11 @@
 package io.quorate.fabric.switchapp;
 
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.file.Entry;
+import io.quorate.base.random.TextDigest;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Group;
 import io.quorate.fabric.flow.Meter;
 import io.quorate.fabric.pipeline.App;
-import io.quorate.fabric.random.TextDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;

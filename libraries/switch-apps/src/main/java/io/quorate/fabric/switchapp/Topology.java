@@ -1,12 +1,12 @@
 package io.quorate.fabric.switchapp;
 
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Nearest;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Nearest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -23,7 +23,8 @@
  * updates at different times. So an app that blocks a link must {@code drop} frames in both
  * directions, at both ends of the link.
  *
- * <p>Offered to programs, except for {@code Actions}, {@code AddressLease}, {@code AppTable}, {@code Installed}, {@code LocalAddress}, {@code Snapshot} and {@code TypedTable}.
+ * <p>Offered to programs, except for {@code Actions}, {@code AddressLease}, {@code AppTable},
+ * {@code Installed}, {@code LocalAddress}, {@code Snapshot} and {@code TypedTable}.
  */
 @NullMarked
 package io.quorate.fabric.switchapp;

@@ -6,8 +6,8 @@ import static io.quorate.fabric.controller.TestNetwork.campusWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.controller.TestNetwork;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.packet.Ethernet;

@@ -6,8 +6,8 @@ import static io.quorate.fabric.controller.TestNetwork.ROUTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.controller.TestNetwork;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Dhcp;
 import io.quorate.fabric.packet.Icmp;

@@ -7,12 +7,12 @@ import static io.quorate.fabric.controller.TestNetwork.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.apps.ClassifierApp;
 import io.quorate.fabric.apps.SwitchApps;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.FlowEntry;
 import io.quorate.fabric.flow.FlowSyntax;

@@ -2,9 +2,9 @@ package io.quorate.fabric.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.apps.SwitchApps;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Dhcp;
 import io.quorate.fabric.packet.Icmp;

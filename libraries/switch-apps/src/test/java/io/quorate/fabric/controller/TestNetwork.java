@@ -2,12 +2,12 @@ package io.quorate.fabric.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.apps.SwitchApps;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.flow.Datapath;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.PacketIn;

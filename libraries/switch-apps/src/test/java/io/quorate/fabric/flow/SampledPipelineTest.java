@@ -2,6 +2,7 @@ package io.quorate.fabric.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.export.CollectorChannel;
@@ -10,7 +11,6 @@ import io.quorate.fabric.export.IpfixEncoder;
 import io.quorate.fabric.export.Sample;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.FlowBook;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sampling.Agent;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.sampling.Selection;

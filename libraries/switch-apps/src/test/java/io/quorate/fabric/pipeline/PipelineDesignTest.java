@@ -3,13 +3,13 @@ package io.quorate.fabric.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.apps.ClassifierApp;
 import io.quorate.fabric.apps.SwitchApps;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.PaxosApps;

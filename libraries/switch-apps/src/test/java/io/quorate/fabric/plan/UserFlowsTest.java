@@ -3,10 +3,10 @@ package io.quorate.fabric.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.TestFabrics;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.paxos.wire.EtherType;
 import java.util.List;

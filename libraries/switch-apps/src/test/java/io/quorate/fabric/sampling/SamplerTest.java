@@ -2,11 +2,11 @@ package io.quorate.fabric.sampling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.export.Sflow;
 import io.quorate.fabric.export.SflowEncoder;
 import io.quorate.fabric.flow.Match;
-import io.quorate.fabric.random.SeededRandom;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -1,19 +1,19 @@
 package io.quorate.fabric.switchapp;
-import java.util.Optional;
 
 import static io.quorate.fabric.controller.TestNetwork.CAMPUS;
 import static io.quorate.fabric.controller.TestNetwork.campusWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.apps.L3App;
 import io.quorate.fabric.apps.SwitchApps;
 import io.quorate.fabric.controller.TestNetwork;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.fabric.pipeline.PipelineSource;
 import io.quorate.fabric.plan.FlowBook;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +37,9 @@ final class AppConfigTest {
                     .app("L3", app -> app.setYaml("gateways", "[{address: 10.0.0.1/8}]"))))
         .containsExactly(
             new L3App.Config(
-                List.of(new L3App.Gateway(new Prefix(new Ip(0x0a000001), 8), 0, Optional.empty(), false)),
+                List.of(
+                    new L3App.Gateway(
+                        new Prefix(new Ip(0x0a000001), 8), 0, Optional.empty(), false)),
                 List.of(),
                 100,
                 true));

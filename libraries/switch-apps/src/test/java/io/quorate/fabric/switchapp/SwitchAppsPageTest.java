@@ -3,12 +3,12 @@ package io.quorate.fabric.switchapp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.apps.SwitchApps;
 import io.quorate.fabric.controller.TestNetwork;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.packet.Dhcp;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.packet.Udp;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.export;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.quorate.fabric.export;
 
+import io.quorate.base.file.Units;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Ipv6Address;
 import java.util.function.Supplier;

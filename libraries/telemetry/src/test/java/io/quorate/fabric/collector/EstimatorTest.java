@@ -2,11 +2,11 @@ package io.quorate.fabric.collector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.export.CollectorChannel;
 import io.quorate.fabric.export.FlowId;
 import io.quorate.fabric.export.IpfixEncoder;
 import io.quorate.fabric.export.Sample;
-import io.quorate.fabric.random.SeededRandom;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -8,9 +8,9 @@ import static io.quorate.fabric.export.Messages.sflow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.collector.Estimate;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.random.SeededRandom;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package io.quorate.fabric.export;
 import static io.quorate.fabric.export.Messages.hex;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Bits128;
 import io.quorate.fabric.packet.Udp;
-import io.quorate.fabric.random.SeededRandom;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -19,8 +19,8 @@ import static io.quorate.fabric.export.Messages.sflow;
 import static io.quorate.fabric.export.Messages.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.collector.Estimate;
-import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.testkit.origin;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.app.Application;
-import io.quorate.fabric.file.BadFile;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

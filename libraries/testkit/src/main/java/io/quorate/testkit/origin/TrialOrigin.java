@@ -2,11 +2,11 @@ package io.quorate.testkit.origin;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
+import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.base.text.ShellWord;
-import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

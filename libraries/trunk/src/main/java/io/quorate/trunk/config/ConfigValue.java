@@ -1,13 +1,13 @@
 package io.quorate.trunk.config;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.ConfigFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.TextFile;
 import io.quorate.base.text.Printable;
 import io.quorate.base.unit.SizeUnits;
 import io.quorate.base.unit.TimeUnits;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.ConfigFile;
-import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.file.Nearest;
-import io.quorate.fabric.file.TextFile;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

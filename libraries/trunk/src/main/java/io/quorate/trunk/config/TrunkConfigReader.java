@@ -1,6 +1,6 @@
 package io.quorate.trunk.config;
 
-import io.quorate.net.tls.PemFiles;
+import io.quorate.trunk.pem.PemFiles;
 import io.quorate.trunk.tls.CertificateNames;
 import java.security.cert.X509Certificate;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.quorate.trunk.tls;
 
 import io.netty.util.NetUtil;
-import io.quorate.net.tls.PemFiles;
+import io.quorate.trunk.pem.PemFiles;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;

@@ -1,7 +1,7 @@
 package io.quorate.trunk.udp;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.ConfigFile;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.ConfigFile;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;
 import java.io.UncheckedIOException;

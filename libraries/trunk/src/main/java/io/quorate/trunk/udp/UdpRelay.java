@@ -1,7 +1,6 @@
 package io.quorate.trunk.udp;
 
 import io.netty.channel.EventLoop;
-import io.quorate.net.log.ThrottledLog;
 import io.quorate.trunk.PeerListener;
 import io.quorate.trunk.SendResult;
 import io.quorate.trunk.Trunk;
@@ -10,6 +9,7 @@ import io.quorate.trunk.TrunkMessage;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.TrunkConfig;
+import io.quorate.trunk.log.ThrottledLog;
 import io.quorate.trunk.loop.LoopServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -2,6 +2,7 @@ package io.quorate.control.apps;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.base.random.TextDigest;
 import io.quorate.control.core.Upkeep;
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.InterfaceRecord;
@@ -12,7 +13,6 @@ import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
-import io.quorate.fabric.random.TextDigest;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

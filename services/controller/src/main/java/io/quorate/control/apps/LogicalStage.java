@@ -3,9 +3,9 @@ package io.quorate.control.apps;
 import static io.quorate.control.apps.Matches.is;
 import static io.quorate.fabric.flow.Field.CT_MARK;
 
+import io.quorate.base.random.TextDigest;
 import io.quorate.control.resource.ResourceType;
 import io.quorate.fabric.flow.Match;
-import io.quorate.fabric.random.TextDigest;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;

@@ -2,12 +2,12 @@ package io.quorate.control.apps;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.base.random.TextDigest;
 import io.quorate.control.core.Upkeep;
 import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.inventory.TunnelWatch.Standing;
 import io.quorate.control.records.Edit;
-import io.quorate.fabric.random.TextDigest;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -65,7 +65,8 @@
  * <p><b>The budget of flows.</b> When a switch is full, the controller closes projects on that
  * switch until the remaining projects fit. The projects that need the most flows are closed first.
  *
- * <p>Offered to programs, except for {@code LogicalNetworks}. See docs/built-on/logical-networks.md.
+ * <p>Offered to programs, except for {@code LogicalNetworks}. See
+ * docs/built-on/logical-networks.md.
  */
 @NullMarked
 package io.quorate.control.apps;

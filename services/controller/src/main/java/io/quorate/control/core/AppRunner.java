@@ -1,5 +1,6 @@
 package io.quorate.control.core;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonText;
 import io.quorate.base.text.Printable;
 import io.quorate.control.ControlModule;
@@ -11,7 +12,6 @@ import io.quorate.fabric.controller.Command;
 import io.quorate.fabric.controller.PacketOut;
 import io.quorate.fabric.controller.SharedPlan;
 import io.quorate.fabric.controller.Update;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.pipeline.App;

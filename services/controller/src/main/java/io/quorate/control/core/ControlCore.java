@@ -1,5 +1,6 @@
 package io.quorate.control.core;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.control.ControlModule;
 import io.quorate.control.inventory.Bindings;
 import io.quorate.control.inventory.InterfaceRecord;
@@ -10,7 +11,6 @@ import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStore.Commit;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.plan.FlowBook.Entries;

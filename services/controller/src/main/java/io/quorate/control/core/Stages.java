@@ -1,8 +1,8 @@
 package io.quorate.control.core;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.control.ControlModule;
 import io.quorate.control.Stage;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.pipeline.PipelineBuilder;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.fabric.switchapp.AppPipeline;

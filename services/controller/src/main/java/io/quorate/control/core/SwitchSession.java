@@ -1,5 +1,6 @@
 package io.quorate.control.core;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.control.inventory.Overload;
@@ -10,7 +11,6 @@ import io.quorate.control.records.RecordMap;
 import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.controller.TableSession;
 import io.quorate.fabric.controller.Update;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import java.time.Duration;
 import java.util.LinkedHashMap;

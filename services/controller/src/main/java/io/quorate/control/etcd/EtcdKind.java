@@ -20,7 +20,6 @@ public final class EtcdKind implements ControlStoreKind {
   private static final List<String> KEYS =
       List.of("kind", "endpoints", "prefix", "tls", "user", "password-file");
 
-
   @Override
   public Supplier<ControlStore> configure(ConfigValue settings) {
     settings.allowKeys(KEYS);

@@ -1,11 +1,11 @@
 package io.quorate.control.ovs;
 
 import io.quorate.control.inventory.TunnelWatch;
-import io.quorate.ovs.ovsdb.Ovsdb;
-import io.quorate.ovs.ovsdb.OvsdbBridge;
-import io.quorate.ovs.ovsdb.OvsdbException;
-import io.quorate.ovs.ovsdb.PortSpec;
-import io.quorate.ovs.ovsdb.View;
+import io.quorate.openflow.ovsdb.Ovsdb;
+import io.quorate.openflow.ovsdb.OvsdbBridge;
+import io.quorate.openflow.ovsdb.OvsdbException;
+import io.quorate.openflow.ovsdb.PortSpec;
+import io.quorate.openflow.ovsdb.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.quorate.control.ovs;
 
-import io.quorate.ovs.openflow.OpenFlowException;
-import io.quorate.ovs.openflow.OpenFlowSwitch;
-import io.quorate.ovs.openflow.SwitchListener;
-import io.quorate.ovs.openflow.SwitchPort;
-import io.quorate.ovs.openflow.TableChannel;
-import io.quorate.ovs.peer.Sockets;
+import io.quorate.openflow.OpenFlowException;
+import io.quorate.openflow.OpenFlowSwitch;
+import io.quorate.openflow.SwitchListener;
+import io.quorate.openflow.SwitchPort;
+import io.quorate.openflow.TableChannel;
+import io.quorate.openflow.peer.Sockets;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.quorate.control.ovs;
 
-import io.quorate.ovs.ovsdb.DatabaseWatcher;
-import io.quorate.ovs.ovsdb.Ovsdb;
-import io.quorate.ovs.ovsdb.OvsdbInterface;
-import io.quorate.ovs.ovsdb.View;
-import io.quorate.ovs.peer.Sockets;
+import io.quorate.openflow.ovsdb.DatabaseWatcher;
+import io.quorate.openflow.ovsdb.Ovsdb;
+import io.quorate.openflow.ovsdb.OvsdbInterface;
+import io.quorate.openflow.ovsdb.View;
+import io.quorate.openflow.peer.Sockets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

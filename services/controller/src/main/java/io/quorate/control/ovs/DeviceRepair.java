@@ -1,7 +1,7 @@
 package io.quorate.control.ovs;
 
-import io.quorate.ovs.ovsdb.Ovsdb;
-import io.quorate.ovs.ovsdb.OvsdbInterface;
+import io.quorate.openflow.ovsdb.Ovsdb;
+import io.quorate.openflow.ovsdb.OvsdbInterface;
 import java.util.Map;
 import java.util.TreeMap;
 

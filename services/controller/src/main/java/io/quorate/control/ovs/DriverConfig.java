@@ -1,7 +1,7 @@
 package io.quorate.control.ovs;
 
-import io.quorate.ovs.peer.ListeningSocket;
-import io.quorate.ovs.peer.Sockets;
+import io.quorate.openflow.peer.ListeningSocket;
+import io.quorate.openflow.peer.Sockets;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.ConfigValue;
 import java.net.SocketAddress;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.control.inventory.TunnelWatch;
-import io.quorate.ovs.openflow.SwitchPort;
-import io.quorate.ovs.ovsdb.OvsdbInterface;
+import io.quorate.openflow.SwitchPort;
+import io.quorate.openflow.ovsdb.OvsdbInterface;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.quorate.control.ovs;
 import io.quorate.control.core.ControlCore;
 import io.quorate.control.core.ControlLoop;
 import io.quorate.control.inventory.SwitchRecord;
-import io.quorate.ovs.ovsdb.OvsdbBridge;
-import io.quorate.ovs.ovsdb.View;
+import io.quorate.openflow.ovsdb.OvsdbBridge;
+import io.quorate.openflow.ovsdb.View;
 import java.util.Optional;
 
 /**

@@ -2,8 +2,8 @@ package io.quorate.control.ovs;
 
 import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.ovs.ovsdb.OvsdbBridge;
-import io.quorate.ovs.ovsdb.View;
+import io.quorate.openflow.ovsdb.OvsdbBridge;
+import io.quorate.openflow.ovsdb.View;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.quorate.control.ovs;
 
-import io.quorate.net.tls.Credentials;
-import io.quorate.net.tls.RenewedTls;
+import io.quorate.trunk.pem.Credentials;
+import io.quorate.trunk.pem.RenewedTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

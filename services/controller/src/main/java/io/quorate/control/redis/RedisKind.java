@@ -21,7 +21,6 @@ public final class RedisKind implements ControlStoreKind {
 
   private static final int TIMEOUT_MS = 2_000;
 
-
   @Override
   public Supplier<ControlStore> configure(ConfigValue settings) {
     settings.allowKeys(List.of("kind", "endpoints", "prefix", "tls", "user", "password-file"));

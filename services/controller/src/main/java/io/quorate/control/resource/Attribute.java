@@ -1,9 +1,9 @@
 package io.quorate.control.resource;
 
+import io.quorate.base.file.Nearest;
 import io.quorate.base.json.JsonText;
 import io.quorate.base.text.Printable;
 import io.quorate.control.records.RecordSet;
-import io.quorate.fabric.file.Nearest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

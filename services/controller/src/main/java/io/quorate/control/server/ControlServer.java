@@ -8,7 +8,7 @@ import io.quorate.control.store.ControlStore;
 import io.quorate.control.web.Keystone;
 import io.quorate.control.web.Tokens;
 import io.quorate.control.web.WebServer;
-import io.quorate.net.http.ServerTls;
+import io.quorate.store.http.ServerTls;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.ConfigValue;
 import java.util.ArrayDeque;

@@ -1,19 +1,15 @@
 package io.quorate.control.server;
 
 import io.quorate.control.ControlModule;
-import io.quorate.control.etcd.EtcdKind;
-import io.quorate.control.store.ControlStoreKind;
 import io.quorate.trunk.config.ConfigValue;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
-import java.util.stream.Collectors;
 
 /** The modules that the class path and a file's jars offer. */
 final class Plugins {
@@ -58,5 +54,4 @@ final class Plugins {
       throw jars.orElseThrow(() -> e).error("a class cannot be loaded: " + e.getMessage());
     }
   }
-
 }

@@ -22,7 +22,9 @@ final class StoreKinds {
       case "etcd" -> new EtcdKind().configure(settings);
       case "redis" -> new RedisKind().configure(settings);
       case "zookeeper" -> new ZooKeeperKind().configure(settings);
-      default -> throw kind.orElseThrow().error("no store is called " + name + "; use etcd, redis or zookeeper");
+      default ->
+          throw kind.orElseThrow()
+              .error("no store is called " + name + "; use etcd, redis or zookeeper");
     };
   }
 }

@@ -1,9 +1,9 @@
 package io.quorate.control.server;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.control.access.Caller;
 import io.quorate.control.resource.ValueType;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.trunk.config.ConfigValue;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,12 +1,10 @@
 package io.quorate.control.store;
 
 import io.quorate.trunk.config.ConfigValue;
-import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
 /** A kind of store that a controller's file can name. */
 public interface ControlStoreKind {
-
 
   /**
    * Checks the settings, without connecting yet.

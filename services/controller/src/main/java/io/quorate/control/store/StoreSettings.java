@@ -1,7 +1,7 @@
 package io.quorate.control.store;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.store.transfer.EtcdGateway;
 import io.quorate.trunk.config.ConfigValue;
 import java.nio.file.Path;

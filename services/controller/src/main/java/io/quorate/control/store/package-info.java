@@ -1,7 +1,8 @@
 /**
  * Where controllers keep their records: {@link io.quorate.control.store.ControlStore}.
  *
- * <p>Internal: may change in any version, except for {@code ControlStore}, which is offered to programs.
+ * <p>Internal: may change in any version, except for {@code ControlStore}, which is offered to
+ * programs.
  */
 @NullMarked
 package io.quorate.control.store;

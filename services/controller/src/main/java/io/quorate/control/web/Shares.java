@@ -1,7 +1,7 @@
 package io.quorate.control.web;
 
 import io.quorate.control.access.Caller;
-import io.quorate.net.http.RateLimit;
+import io.quorate.store.http.RateLimit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

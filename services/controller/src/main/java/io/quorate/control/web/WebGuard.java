@@ -5,7 +5,7 @@ import io.netty.util.AsciiString;
 import io.netty.util.NetUtil;
 import io.quorate.control.access.Caller;
 import io.quorate.control.resource.ApiException;
-import io.quorate.net.http.HttpExchange;
+import io.quorate.store.http.HttpExchange;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Objects;

@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 /** A ZooKeeper ensemble, by its own client. */
 public final class ZooKeeperKind implements ControlStoreKind {
 
-
   @Override
   public Supplier<ControlStore> configure(ConfigValue settings) {
     settings.allowKeys(List.of("kind", "endpoints", "prefix", "user", "password-file"));

@@ -2,10 +2,10 @@ package io.quorate.control.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.control.core.CoreRig.Member;
 import io.quorate.control.records.Index;
 import io.quorate.control.store.ControlStore;
-import io.quorate.fabric.random.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.control.core;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.control.ControlModule;
 import io.quorate.control.Stage;
 import io.quorate.control.inventory.Binding;
@@ -9,7 +10,6 @@ import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStore.Commit;
 import io.quorate.control.store.ControlStore.Contents;
 import io.quorate.control.store.StoreRefusedException;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;

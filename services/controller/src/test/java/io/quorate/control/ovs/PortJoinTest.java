@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.control.inventory.SwitchRecord;
-import io.quorate.ovs.openflow.SwitchPort;
-import io.quorate.ovs.ovsdb.OvsdbInterface;
+import io.quorate.openflow.SwitchPort;
+import io.quorate.openflow.ovsdb.OvsdbInterface;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package io.quorate.control.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.random.SeededRandom;
 import io.quorate.control.store.ControlStore.Commit;
 import io.quorate.control.store.ControlStore.Contents;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.trunk.config.ConfigValue;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -1,18 +1,18 @@
 package io.quorate.operations.agent;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Machine;
 import io.quorate.fabric.Machines;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.auth.GroupKey;
 import io.quorate.fabric.machines.MachineReport;
 import io.quorate.fabric.machines.Part;
+import io.quorate.hosts.driver.RequestId;
 import io.quorate.operations.machine.MachineKeys;
 import io.quorate.operations.server.FirstEnvironment;
 import io.quorate.operations.server.FirstFiles;
-import io.quorate.ovs.auth.GroupKey;
 import io.quorate.ovs.record.InputHeader;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AgentFiles;

@@ -22,6 +22,7 @@ final class AgentPages implements AutoCloseable {
   private static final Executor SURVEYOR = Thread.ofPlatform().daemon().name("health")::start;
 
   // The JDK's server has no limits of its own, so stalled clients could take every descriptor.
+  // It reads the time as seconds, although its Javadoc says milliseconds.
   static {
     System.setProperty("jdk.httpserver.maxConnections", "64");
     System.setProperty("sun.net.httpserver.maxReqTime", "10");
@@ -48,7 +49,8 @@ final class AgentPages implements AutoCloseable {
   }
 
   /** Returns null if there is no address. {@code survey} may block. */
-  static @Nullable AgentPages serve(@Nullable InetSocketAddress address, Supplier<MachineHealth> survey) {
+  static @Nullable AgentPages serve(
+      @Nullable InetSocketAddress address, Supplier<MachineHealth> survey) {
     if (address == null) {
       return null;
     }
@@ -61,18 +63,16 @@ final class AgentPages implements AutoCloseable {
     } catch (IOException e) {
       throw new TopologyException(
           "cannot listen on %s:%s: %s; give --metrics another address"
-              .formatted(address.getHostString(), address.getPort(), e.getMessage()), e);
+              .formatted(address.getHostString(), address.getPort(), e.getMessage()),
+          e);
     }
-  }
-
-  InetSocketAddress address() {
-    return server.getAddress();
   }
 
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
       Page page = page(exchange.getRequestURI().getRawPath());
-      byte[] body = exchange.getRequestMethod().equals("HEAD") ? new byte[0] : page.text.getBytes(UTF_8);
+      byte[] body =
+          exchange.getRequestMethod().equals("HEAD") ? new byte[0] : page.text.getBytes(UTF_8);
       exchange.getResponseHeaders().set("Content-Type", page.type);
       exchange.sendResponseHeaders(page.status, body.length == 0 ? -1 : body.length);
       exchange.getResponseBody().write(body);
@@ -83,7 +83,12 @@ final class AgentPages implements AutoCloseable {
     try {
       return switch (path) {
         case "/livez" -> Page.plain(200, "ok");
-        case "/readyz" -> surveyed().join().fault().map(why -> Page.plain(503, why)).orElse(Page.plain(200, "ok"));
+        case "/readyz" ->
+            surveyed()
+                .join()
+                .fault()
+                .map(why -> Page.plain(503, why))
+                .orElse(Page.plain(200, "ok"));
         case "/health" -> json(surveyed().join().fault());
         case "/metrics" -> new Page(200, METRICS, surveyed().join().metrics());
         default -> Page.plain(404, "there are /metrics, /health, /readyz and /livez");

@@ -1,7 +1,6 @@
 package io.quorate.operations.agent;
 
 import io.quorate.fabric.machines.Founding;
-import io.quorate.net.socket.ControlSocket;
 import io.quorate.operations.data.DataFiles;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
@@ -18,6 +17,7 @@ import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunUser;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

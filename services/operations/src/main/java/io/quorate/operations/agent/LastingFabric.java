@@ -1,9 +1,9 @@
 package io.quorate.operations.agent;
 
 import io.quorate.base.disk.UncheckedIo;
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.driver.RestartOrder;
+import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.WatchdogProcess;
 import io.quorate.operations.plan.DataPlan;

@@ -1,6 +1,6 @@
 package io.quorate.operations.agent;
 
-import io.quorate.fabric.hosts.driver.RestartOrder;
+import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.operations.machine.SilentMachine;

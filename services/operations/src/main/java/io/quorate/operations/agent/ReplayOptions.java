@@ -2,7 +2,7 @@ package io.quorate.operations.agent;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.hosts.driver.HostSetup;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.LaunchOptions;

@@ -2,11 +2,11 @@ package io.quorate.operations.agent;
 
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
-import io.quorate.net.socket.ControlSocket;
 import io.quorate.operations.machine.AgentRequest;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.operations.server.FirstEnvironment;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.quorate.operations.agent;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.WatchdogProcess;
 import io.quorate.operations.service.LiveFabrics;

@@ -2,7 +2,7 @@ package io.quorate.operations.data;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.hosts.driver.Upkeep;
+import io.quorate.hosts.driver.Upkeep;
 import io.quorate.operations.plan.DataPlan;
 import io.quorate.operations.plan.FileStep;
 import io.quorate.operations.plan.FolderMark;

@@ -1,12 +1,12 @@
 package io.quorate.operations.data;
 
+import io.quorate.base.file.Units;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.Tenant;
-import io.quorate.fabric.file.Units;
 import io.quorate.paxos.Lease;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.quorate.operations.machine;
 
-import static io.quorate.net.tls.PemFiles.der;
+import static io.quorate.trunk.pem.PemFiles.der;
 
 import io.quorate.fabric.Machines;
 import io.quorate.trunk.config.TlsConfig;

@@ -1,5 +1,6 @@
 package io.quorate.operations.machinerun;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.text.Printable;
 import io.quorate.check.history.History;
 import io.quorate.check.verdict.Budget;
@@ -14,7 +15,6 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.machines.RemoteClock;
 import io.quorate.fabric.report.Label;

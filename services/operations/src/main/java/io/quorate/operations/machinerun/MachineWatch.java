@@ -2,7 +2,6 @@ package io.quorate.operations.machinerun;
 
 import io.quorate.fabric.Machine;
 import io.quorate.fabric.machines.RemoteClock;
-import io.quorate.net.socket.ControlSocket;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.JoinedFabric.Timed;
 import io.quorate.operations.machine.MachineRequest;
@@ -12,6 +11,7 @@ import io.quorate.ovs.run.MergedHistory;
 import io.quorate.ovs.run.Outage;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
+import io.quorate.trunk.socket.ControlSocket;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,14 +1,13 @@
 package io.quorate.operations.machinerun;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.file.TextFile;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.tally.FlowsFile;
-import io.quorate.net.socket.ControlSocket;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.operations.machine.MachineRequest.TellClients.Step;
 import io.quorate.ovs.host.ClientStatus;
@@ -24,6 +23,7 @@ import io.quorate.ovs.switchprocess.UnusedMark;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;

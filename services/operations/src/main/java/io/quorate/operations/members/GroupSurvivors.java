@@ -1,10 +1,10 @@
 package io.quorate.operations.members;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.node.log.LogIdentity;

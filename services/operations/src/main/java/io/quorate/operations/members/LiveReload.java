@@ -1,9 +1,9 @@
 package io.quorate.operations.members;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TopologyChange;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Routes;
 import io.quorate.ovs.host.DhcpClients;

@@ -1,6 +1,6 @@
 package io.quorate.operations.plan;
 
-import io.quorate.fabric.hosts.stepfeed.StepFeed;
+import io.quorate.hosts.stepfeed.StepFeed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package io.quorate.operations.qualify;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.process.LibraryLines;
-import io.quorate.fabric.process.PreloadedLibrary;
+import io.quorate.hosts.process.LibraryLines;
+import io.quorate.hosts.process.PreloadedLibrary;
 import io.quorate.operations.server.Confinement;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.topology.SystemPrograms;

@@ -1,13 +1,13 @@
 package io.quorate.operations.qualify;
 
-import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Icmp;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.packet.Udp;
-import io.quorate.fabric.qualify.LabFailure;
+import io.quorate.hosts.qualify.LabFailure;
+import io.quorate.hosts.step.StepReport.Datagram;
 import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortKind;

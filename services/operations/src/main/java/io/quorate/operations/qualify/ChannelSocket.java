@@ -1,8 +1,8 @@
 package io.quorate.operations.qualify;
 
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.stream.ClientSocket;
-import io.quorate.fabric.stream.StreamEdge;
+import io.quorate.hosts.stream.ClientSocket;
+import io.quorate.hosts.stream.StreamEdge;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;

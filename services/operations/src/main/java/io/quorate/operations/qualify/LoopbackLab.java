@@ -1,10 +1,10 @@
 package io.quorate.operations.qualify;
 
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.fabric.process.ServerCommand;
-import io.quorate.fabric.qualify.Conditions;
-import io.quorate.fabric.qualify.Copy;
-import io.quorate.fabric.qualify.LabFailure;
+import io.quorate.hosts.process.ServerCommand;
+import io.quorate.hosts.qualify.Conditions;
+import io.quorate.hosts.qualify.Copy;
+import io.quorate.hosts.qualify.LabFailure;
 import io.quorate.ovs.topology.Wait;
 import java.time.Duration;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.quorate.operations.qualify;
 
-import io.quorate.fabric.hosts.step.StepReport.Datagram;
-import io.quorate.fabric.process.PreloadedLibrary;
-import io.quorate.fabric.qualify.Conditions;
-import io.quorate.fabric.qualify.Copy;
-import io.quorate.fabric.qualify.LabFailure;
+import io.quorate.hosts.process.PreloadedLibrary;
+import io.quorate.hosts.qualify.Conditions;
+import io.quorate.hosts.qualify.Copy;
+import io.quorate.hosts.qualify.LabFailure;
+import io.quorate.hosts.step.StepReport.Datagram;
 import io.quorate.ovs.topology.Shell;
 import java.util.List;
 import java.util.Map;

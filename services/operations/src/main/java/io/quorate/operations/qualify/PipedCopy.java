@@ -1,17 +1,17 @@
 package io.quorate.operations.qualify;
 
-import io.quorate.fabric.hosts.step.Revision;
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.hosts.step.StepReport;
-import io.quorate.fabric.hosts.step.StepReport.Datagram;
-import io.quorate.fabric.process.LibraryLines;
-import io.quorate.fabric.process.ServerCommand;
-import io.quorate.fabric.process.ServerFailure;
-import io.quorate.fabric.process.ServerProcess;
-import io.quorate.fabric.qualify.Conditions;
-import io.quorate.fabric.qualify.Copy;
-import io.quorate.fabric.qualify.LabFailure;
-import io.quorate.fabric.qualify.Transcript;
+import io.quorate.hosts.process.LibraryLines;
+import io.quorate.hosts.process.ServerCommand;
+import io.quorate.hosts.process.ServerFailure;
+import io.quorate.hosts.process.ServerProcess;
+import io.quorate.hosts.qualify.Conditions;
+import io.quorate.hosts.qualify.Copy;
+import io.quorate.hosts.qualify.LabFailure;
+import io.quorate.hosts.qualify.Transcript;
+import io.quorate.hosts.step.Revision;
+import io.quorate.hosts.step.Step;
+import io.quorate.hosts.step.StepReport;
+import io.quorate.hosts.step.StepReport.Datagram;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.quorate.operations.qualify;
 
-import io.quorate.fabric.hosts.step.StepReport.Datagram;
-import io.quorate.fabric.qualify.Conditions;
-import io.quorate.fabric.qualify.Copy;
-import io.quorate.fabric.qualify.LabFailure;
-import io.quorate.fabric.qualify.Transcript;
+import io.quorate.hosts.qualify.Conditions;
+import io.quorate.hosts.qualify.Copy;
+import io.quorate.hosts.qualify.LabFailure;
+import io.quorate.hosts.qualify.Transcript;
+import io.quorate.hosts.step.StepReport.Datagram;
 import org.jspecify.annotations.Nullable;
 
 /** A server that runs as it is, in real time. */

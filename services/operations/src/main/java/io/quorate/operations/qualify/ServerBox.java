@@ -1,9 +1,9 @@
 package io.quorate.operations.qualify;
 
 import io.quorate.base.unit.TimeUnits;
-import io.quorate.fabric.process.LibraryLines;
-import io.quorate.fabric.process.StartOptions;
-import io.quorate.fabric.qualify.LabFailure;
+import io.quorate.hosts.process.LibraryLines;
+import io.quorate.hosts.process.StartOptions;
+import io.quorate.hosts.qualify.LabFailure;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.quorate.operations.qualify;
 
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.hosts.site.Payloads;
-import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.fabric.qualify.Copy;
-import io.quorate.fabric.qualify.LabFailure;
-import io.quorate.fabric.stream.Segment;
-import io.quorate.fabric.stream.StreamEdge;
+import io.quorate.hosts.qualify.Copy;
+import io.quorate.hosts.qualify.LabFailure;
+import io.quorate.hosts.site.Payloads;
+import io.quorate.hosts.step.StepReport.Datagram;
+import io.quorate.hosts.stream.Segment;
+import io.quorate.hosts.stream.StreamEdge;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,13 +1,13 @@
 package io.quorate.operations.qualify;
 
-import io.quorate.fabric.hosts.step.Step;
-import io.quorate.fabric.hosts.step.StepReport;
-import io.quorate.fabric.hosts.step.StepReport.Datagram;
-import io.quorate.fabric.process.PreloadedLibrary;
-import io.quorate.fabric.qualify.Conditions;
-import io.quorate.fabric.qualify.Copy;
-import io.quorate.fabric.qualify.LabFailure;
-import io.quorate.fabric.qualify.Transcript;
+import io.quorate.hosts.process.PreloadedLibrary;
+import io.quorate.hosts.qualify.Conditions;
+import io.quorate.hosts.qualify.Copy;
+import io.quorate.hosts.qualify.LabFailure;
+import io.quorate.hosts.qualify.Transcript;
+import io.quorate.hosts.step.Step;
+import io.quorate.hosts.step.StepReport;
+import io.quorate.hosts.step.StepReport.Datagram;
 import org.jspecify.annotations.Nullable;
 
 /** A server under the library, to which this is the switch. */

@@ -1,5 +1,5 @@
 /**
- * Runs the experiments of {@code fabric.qualify} on real servers.
+ * Runs the experiments of {@code hosts.qualify} on real servers.
  *
  * <p>Start in {@code RealLab}, which chooses one of two labs. In {@code NamespaceLab}, for UDP, the
  * client and each copy run on a {@code Box}, whose only {@code Cable} ends in this process. {@code

@@ -1,7 +1,7 @@
 package io.quorate.operations.server;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Line;
 import java.io.IOException;
 import java.io.InputStream;

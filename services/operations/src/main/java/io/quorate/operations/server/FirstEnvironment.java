@@ -4,7 +4,7 @@ import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.process.ProcessLimits;
+import io.quorate.hosts.process.ProcessLimits;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;

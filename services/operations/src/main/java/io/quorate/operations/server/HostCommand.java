@@ -1,6 +1,6 @@
 package io.quorate.operations.server;
 
-import io.quorate.fabric.process.StartOptions;
+import io.quorate.hosts.process.StartOptions;
 import io.quorate.operations.data.ServerFolder;
 import io.quorate.ovs.server.Server;
 import io.quorate.ovs.server.ServerOutput;

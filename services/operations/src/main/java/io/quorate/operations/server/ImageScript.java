@@ -1,9 +1,9 @@
 package io.quorate.operations.server;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.hosts.step.Revision;
-import io.quorate.fabric.process.PreloadedLibrary;
-import io.quorate.fabric.process.ServerFailure;
+import io.quorate.hosts.process.PreloadedLibrary;
+import io.quorate.hosts.process.ServerFailure;
+import io.quorate.hosts.step.Revision;
 import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;

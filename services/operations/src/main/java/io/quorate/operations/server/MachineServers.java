@@ -1,8 +1,7 @@
 package io.quorate.operations.server;
 
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.hosts.driver.FilesKeeper;
-import io.quorate.net.socket.ControlSocket;
+import io.quorate.hosts.driver.FilesKeeper;
 import io.quorate.operations.data.DataFiles;
 import io.quorate.operations.data.ServerFolder;
 import io.quorate.operations.plan.DataPlan;
@@ -16,6 +15,7 @@ import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.server.UserServers;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.quorate.operations.server;
 
 import io.quorate.base.disk.AtomicFile;
-import io.quorate.ovs.auth.GroupKey;
+import io.quorate.fabric.auth.GroupKey;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;

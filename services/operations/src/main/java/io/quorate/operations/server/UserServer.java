@@ -1,7 +1,7 @@
 package io.quorate.operations.server;
 
-import io.quorate.fabric.process.PreloadedLibrary;
-import io.quorate.fabric.process.ServerFailure;
+import io.quorate.hosts.process.PreloadedLibrary;
+import io.quorate.hosts.process.ServerFailure;
 import io.quorate.operations.data.ServerFolder;
 import io.quorate.operations.plan.FolderMark;
 import io.quorate.ovs.server.HostOptions;

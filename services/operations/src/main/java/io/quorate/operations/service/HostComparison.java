@@ -1,6 +1,6 @@
 package io.quorate.operations.service;
 
-import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.operations.plan.FolderVote;
 import io.quorate.operations.server.FolderListing;
 import io.quorate.ovs.launch.PacketLogs;

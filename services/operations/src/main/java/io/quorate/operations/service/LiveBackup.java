@@ -3,7 +3,7 @@ package io.quorate.operations.service;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.operations.plan.FolderVote;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.server.ServerRequest;

@@ -1,7 +1,7 @@
 package io.quorate.operations.service;
 
-import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.fabric.hosts.supervision.RestartStatus.Stage;
+import io.quorate.hosts.driver.RestartOrder;
+import io.quorate.hosts.supervision.RestartStatus.Stage;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;

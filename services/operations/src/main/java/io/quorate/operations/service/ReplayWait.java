@@ -1,7 +1,7 @@
 package io.quorate.operations.service;
 
-import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Line;
+import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.server.HostOptions;

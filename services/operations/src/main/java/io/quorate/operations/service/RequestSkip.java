@@ -1,7 +1,7 @@
 package io.quorate.operations.service;
 
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.base.file.BadFile;
+import io.quorate.hosts.driver.HostEvent;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.switchprocess.HostNotes;

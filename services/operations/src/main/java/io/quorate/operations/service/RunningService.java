@@ -1,7 +1,7 @@
 package io.quorate.operations.service;
 
-import io.quorate.fabric.hosts.LogStatus;
-import io.quorate.fabric.hosts.supervision.RestartStatus;
+import io.quorate.hosts.LogStatus;
+import io.quorate.hosts.supervision.RestartStatus;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.operations.server.HeldServers;

@@ -1,8 +1,8 @@
 package io.quorate.operations.service;
 
-import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.fabric.hosts.supervision.HostStatus;
-import io.quorate.fabric.hosts.supervision.RestartStatus;
+import io.quorate.hosts.driver.RestartOrder;
+import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.RestartStatus;
 import io.quorate.operations.plan.FolderVote;
 import io.quorate.operations.plan.Rescue;
 import io.quorate.operations.server.HeldServers;

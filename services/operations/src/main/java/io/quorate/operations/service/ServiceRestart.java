@@ -1,10 +1,10 @@
 package io.quorate.operations.service;
 
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.fabric.hosts.supervision.HostStatus;
-import io.quorate.fabric.hosts.supervision.RestartStatus;
-import io.quorate.fabric.hosts.supervision.RestartStatus.Stage;
+import io.quorate.hosts.driver.RestartOrder;
+import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.RestartStatus;
+import io.quorate.hosts.supervision.RestartStatus.Stage;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.plan.FolderVote;
 import io.quorate.operations.server.FormerLog;

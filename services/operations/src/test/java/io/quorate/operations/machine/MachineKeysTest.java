@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.Machine;
 import io.quorate.fabric.Machines;
-import io.quorate.ovs.auth.GroupKey;
+import io.quorate.fabric.auth.GroupKey;
 import io.quorate.trunk.Trunk;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.TrunkConfig;

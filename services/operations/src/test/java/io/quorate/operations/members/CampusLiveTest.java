@@ -3,8 +3,8 @@ package io.quorate.operations.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
 import io.quorate.fabric.fault.Fault;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fixture.Patience;

@@ -2,6 +2,7 @@ package io.quorate.operations.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
@@ -9,7 +10,6 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.collector.Collector;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.sampling.SamplerResults;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.fixture.Patience;

@@ -3,11 +3,11 @@ package io.quorate.operations.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.Fault;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.file.YamlFile;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.link.LinkControl;
 import io.quorate.ovs.run.LiveNetwork;

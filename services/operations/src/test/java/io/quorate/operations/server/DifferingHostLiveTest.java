@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.fault.Fault;
-import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fixture.OutsideTmp;
 import io.quorate.fixture.Patience;
+import io.quorate.hosts.driver.HostSetup;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortKind;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.hosts.driver.HostEvent.Kind;
-import io.quorate.fabric.hosts.driver.HostSetup;
-import io.quorate.fabric.hosts.supervision.HostStatus;
-import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import io.quorate.fixture.OutsideTmp;
 import io.quorate.fixture.Patience;
+import io.quorate.hosts.driver.HostEvent.Kind;
+import io.quorate.hosts.driver.HostSetup;
+import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.HostStatus.State;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.NetworkNamespace;

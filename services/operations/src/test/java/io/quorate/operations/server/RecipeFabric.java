@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.hosts.driver.HostEvent.Kind;
-import io.quorate.fabric.hosts.step.Revision;
-import io.quorate.fabric.hosts.supervision.HostStatus;
-import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
+import io.quorate.hosts.driver.HostEvent.Kind;
+import io.quorate.hosts.process.PreloadedLibrary;
+import io.quorate.hosts.step.Revision;
+import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortKind;

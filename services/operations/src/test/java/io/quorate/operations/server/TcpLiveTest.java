@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.hosts.driver.HostEvent.Kind;
-import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
+import io.quorate.hosts.driver.HostEvent.Kind;
+import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.NetworkNamespace;

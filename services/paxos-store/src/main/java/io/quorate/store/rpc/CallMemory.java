@@ -1,6 +1,6 @@
 package io.quorate.store.rpc;
 
-import io.quorate.net.http.HttpExchange;
+import io.quorate.store.http.HttpExchange;
 import io.quorate.store.status.EtcdError;
 
 /** Tells a call's exchange what its requests and its waiting replies hold together. */

@@ -3,7 +3,7 @@ package io.quorate.store.rpc;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.AsciiString;
-import io.quorate.net.http.HttpExchange;
+import io.quorate.store.http.HttpExchange;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;
 import org.jspecify.annotations.Nullable;

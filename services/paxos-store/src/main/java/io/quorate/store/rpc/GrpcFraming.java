@@ -11,7 +11,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.util.AsciiString;
 import io.quorate.base.text.Printable;
-import io.quorate.net.http.HttpExchange;
+import io.quorate.store.http.HttpExchange;
 import io.quorate.store.machine.Nesting;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;

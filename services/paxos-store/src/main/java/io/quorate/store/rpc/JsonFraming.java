@@ -13,7 +13,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.util.AsciiString;
-import io.quorate.net.http.HttpExchange;
+import io.quorate.store.http.HttpExchange;
 import io.quorate.store.proto.TxnRequest;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;

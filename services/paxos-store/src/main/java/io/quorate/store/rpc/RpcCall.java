@@ -7,7 +7,7 @@ import io.netty.channel.Channel;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
-import io.quorate.net.http.HttpExchange;
+import io.quorate.store.http.HttpExchange;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.EtcdError;
 import io.quorate.store.status.StatusException;

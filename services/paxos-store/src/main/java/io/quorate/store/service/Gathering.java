@@ -2,7 +2,7 @@ package io.quorate.store.service;
 
 import static io.quorate.store.service.RestoredMembers.FIRST;
 
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.node.GroupStatus;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RefusedException;

@@ -2,9 +2,9 @@ package io.quorate.store.service;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
-import io.quorate.net.http.ServerTls;
 import io.quorate.store.access.Access;
 import io.quorate.store.access.Token;
+import io.quorate.store.http.ServerTls;
 import io.quorate.store.proto.Caller;
 import io.quorate.store.rpc.RpcCall;
 import io.quorate.store.status.Code;

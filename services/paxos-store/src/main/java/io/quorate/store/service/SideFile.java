@@ -3,7 +3,7 @@ package io.quorate.store.service;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.PrivatePaths;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.quorate.store.transfer;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.base.file.BadFile;
 import io.quorate.node.Backup;
 import io.quorate.node.DataDirectory;
 import io.quorate.node.NewGroup;

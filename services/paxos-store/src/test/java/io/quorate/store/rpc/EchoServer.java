@@ -1,7 +1,7 @@
 package io.quorate.store.rpc;
 
 import com.google.protobuf.ByteString;
-import io.quorate.net.http.HttpServer;
+import io.quorate.store.http.HttpServer;
 import io.quorate.store.proto.KeyValue;
 import io.quorate.store.proto.KvProto;
 import io.quorate.store.proto.LeaseId;

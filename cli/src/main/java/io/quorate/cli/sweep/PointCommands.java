@@ -1,0 +1,153 @@
+package io.quorate.cli.sweep;
+
+import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.Nearest;
+import io.quorate.base.file.Units;
+import io.quorate.fabric.FabricSetting;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Turns a point of a sweep into a command line. The sweep runs the very line that it prints. */
+public final class PointCommands {
+
+  private static final String PROTOCOL = "--protocol";
+  private static final String FAULTS = "faults";
+
+  /** The keys that users are likely to name by their last word. */
+  private static final List<String> USUAL_KEYS =
+      List.of(
+          "links.loss",
+          "links.latency",
+          "links.bandwidth",
+          "links.queue",
+          "paxos.members",
+          "paxos.leader",
+          "paxos.batch",
+          "paxos.durability",
+          "service.delivery",
+          "cost.member",
+          "cost.host");
+
+  private final Experiment experiment;
+  private final Driver driver;
+
+  /** Refuses names that are no setting and no key. The runs' own checks find all other mistakes. */
+  public PointCommands(Experiment experiment) {
+    this.experiment = experiment;
+    this.driver = experiment.driver();
+    for (String each : experiment.changes()) {
+      if (experiment.workloads().settings().contains(FabricSetting.parse(each).key())) {
+        throw BadFile.whole(
+            "--set " + each, "is a setting of the workload", "write --workload kv:" + each);
+      }
+    }
+    experiment.grid().variables().forEach(this::requireKnown);
+  }
+
+  private void requireKnown(Variable variable) {
+    String name = variable.name();
+    List<String> known = new ArrayList<>(experiment.workloads().settings());
+    known.addAll(List.of(Variable.BASELINE, FAULTS));
+    if (known.contains(name) || isFabricKey(name)) {
+      return;
+    }
+    Map<String, String> byWord = new LinkedHashMap<>();
+    known.forEach(each -> byWord.put(each, each));
+    USUAL_KEYS.forEach(each -> byWord.putIfAbsent(each.replaceFirst(".*\\.", ""), each));
+    throw BadFile.whole(
+        "--vary",
+        Entry.quoted(name) + " is no setting of the workload, and no key of a fabric file",
+        Nearest.of(name, byWord.keySet())
+            .map(near -> "did you mean \"" + byWord.get(near) + "\"?")
+            .orElse("see docs/test/experiments.md"));
+  }
+
+  private static boolean isFabricKey(String name) {
+    return name.contains(".") || FabricSetting.topKeys().contains(name);
+  }
+
+  /** Round by round, so that a change in the machine's speed hits all curves alike. */
+  public List<PlannedRun> measuring() {
+    List<Grid.Point> points = experiment.grid().points();
+    return experiment.seeds().stream()
+        .flatMap(seed -> points.stream().map(point -> measuring(point, seed)))
+        .toList();
+  }
+
+  private PlannedRun measuring(Grid.Point point, long seed) {
+    List<String> words =
+        new ArrayList<>(
+            switch (driver) {
+              case SIMULATOR -> List.of("run", fabric());
+              case LIVE -> List.of("live", "run", fabric());
+              case MININET -> List.of("attach", "--mininet");
+            });
+    words.addAll(setUp(point));
+    words.addAll(load(point, seed));
+    words.addAll(experiment.driverOptions());
+    return new PlannedRun(point, driver, seed, words);
+  }
+
+  /**
+   * The simulated run that predicts a run on a real network. Mininet has no fabric file, so there
+   * the prediction reads the two files that the run has saved.
+   */
+  public PlannedRun predicting(PlannedRun run, Path savedFabric, Path savedFaults) {
+    List<String> words = new ArrayList<>(List.of("run"));
+    if (driver == Driver.MININET) {
+      words.addAll(List.of(savedFabric.toString(), "--faults", savedFaults.toString()));
+    } else {
+      words.add(fabric());
+      words.addAll(setUp(run.point()));
+    }
+    words.addAll(load(run.point(), run.seed()));
+    return new PlannedRun(run.point(), Driver.SIMULATOR, run.seed(), words);
+  }
+
+  private String fabric() {
+    return Objects.requireNonNull(experiment.fabric());
+  }
+
+  private List<String> setUp(Grid.Point point) {
+    List<String> words = new ArrayList<>();
+    String baseline = point.values().getOrDefault(Variable.BASELINE, "");
+    boolean isProtocol = baseline.contains(":");
+    if (isProtocol && driver != Driver.SIMULATOR) {
+      throw BadFile.whole(PROTOCOL, "runs only in the simulator", "leave out --" + driver.word());
+    }
+    add(words, isProtocol ? PROTOCOL : "--baseline", baseline);
+    experiment.changes().forEach(each -> add(words, "--set", each));
+    point.values().entrySet().stream()
+        .filter(each -> isFabricKey(each.getKey()))
+        .forEach(each -> add(words, "--set", each.toString()));
+    add(words, "--faults", point.values().getOrDefault(FAULTS, experiment.faults()));
+    return words;
+  }
+
+  private List<String> load(Grid.Point point, long seed) {
+    Experiment.Times times = experiment.times();
+    List<String> words = new ArrayList<>();
+    add(words, "--workload", experiment.workloads().text().apply(point));
+    add(words, "--duration", time(times.durationNs()));
+    add(words, "--warm-up", time(times.warmUpNs()));
+    add(words, "--interval", time(times.intervalNs()));
+    add(words, "--seed", Long.toString(seed));
+    return words;
+  }
+
+  private static @Nullable String time(@Nullable Long ns) {
+    return ns == null ? null : Units.time(ns);
+  }
+
+  private static void add(List<String> words, String option, @Nullable String value) {
+    if (value != null) {
+      words.addAll(List.of(option, value));
+    }
+  }
+}

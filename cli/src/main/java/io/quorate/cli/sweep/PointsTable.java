@@ -1,0 +1,51 @@
+package io.quorate.cli.sweep;
+
+import io.quorate.cli.plot.Range;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The medians of a sweep's measured points, for people to read. */
+final class PointsTable {
+
+  private static final String NONE = "-";
+
+  private PointsTable() {}
+
+  /** The heading, and then a row for each point. */
+  static List<List<String>> of(Results results) {
+    List<String> heading = new ArrayList<>();
+    results.grid.variables().forEach(each -> heading.add(each.name()));
+    heading.addAll(List.of("answers/s", "p50 ms", "p99 ms"));
+    if (results.hasPredictions()) {
+      heading.addAll(List.of("predicted p50", "off by"));
+    }
+    heading.addAll(List.of("frames lost", "verdict"));
+    List<List<String>> rows = new ArrayList<>(List.of(heading));
+    results.measured().forEach(each -> rows.add(row(results, each)));
+    return rows;
+  }
+
+  private static List<String> row(Results results, PointResult point) {
+    List<String> row = new ArrayList<>(point.point().values().values());
+    row.add(median("%,.0f", point.range(Metric.THROUGHPUT)));
+    row.add(median("%.3f", point.range(Metric.P50)));
+    row.add(median("%.3f", point.range(Metric.P99)));
+    if (results.hasPredictions()) {
+      row.add(median("%.3f", results.prediction(point).flatMap(each -> each.range(Metric.P50))));
+      row.add(
+          results.predictionError(point).stream()
+              .mapToObj(each -> String.format(Locale.ROOT, "%+.0f%%", each))
+              .findFirst()
+              .orElse(NONE));
+    }
+    row.add(median("%,.0f", point.range(Metric.FRAMES_LOST)));
+    row.add(point.worst().verdict().word() + (point.isOverloaded() ? ", overloaded" : ""));
+    return row;
+  }
+
+  private static String median(String format, Optional<Range> range) {
+    return range.map(each -> String.format(Locale.ROOT, format, each.value())).orElse(NONE);
+  }
+}

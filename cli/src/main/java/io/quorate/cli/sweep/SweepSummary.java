@@ -1,0 +1,70 @@
+package io.quorate.cli.sweep;
+
+import io.quorate.base.json.JsonText;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a sweep prints at its end.
+ *
+ * @param directory where its files are
+ */
+public record SweepSummary(Results results, Path directory) {
+
+  /** A heading, and then a row for each point. */
+  public List<List<String>> table() {
+    return PointsTable.of(results);
+  }
+
+  /** The lines below the table. */
+  public String text() {
+    StringBuilder text = new StringBuilder();
+    Notes.of(results).forEach(each -> text.append(line("note", each)));
+    for (Sample failed : results.failures()) {
+      String label = failed.verdict().name();
+      text.append(
+          line(label, failed.point() + ", seed " + failed.seed() + " " + failed.driver().place()));
+      if (failed.driver() != Driver.SIMULATOR && failed.summary().has("directory")) {
+        text.append(line("run directory", failed.summary().text("directory")));
+      }
+      text.append(line("run it again", failed.command()));
+    }
+    return text.append(line("verdict", results.verdictText()))
+        .append(line("table", directory.resolve(Csv.POINTS).toString()))
+        .append(line("plots", directory.resolve(SweepFiles.PAGE).toString()))
+        .toString();
+  }
+
+  private static String line(String label, String text) {
+    return "%-14s %s\n".formatted(label, text);
+  }
+
+  public String json() {
+    Map<String, Object> object = new LinkedHashMap<>();
+    object.put("outcome", results.verdict().word());
+    object.put("directory", directory.toString());
+    object.put("notes", Notes.of(results));
+    object.put("points", results.points().stream().map(SweepSummary::json).toList());
+    return JsonText.writeIndented(object) + "\n";
+  }
+
+  private static Map<String, Object> json(PointResult point) {
+    record Spread(double median, double least, double greatest) {}
+    Map<String, Object> object = new LinkedHashMap<>();
+    object.put("values", point.point().values());
+    object.put("driver", point.driver().word());
+    object.put("runs", point.samples().size());
+    object.put("verdict", point.worst().verdict().word());
+    object.put("overloaded", point.isOverloaded());
+    object.put("command", point.worst().command());
+    for (Metric metric : Metric.values()) {
+      point
+          .range(metric)
+          .map(each -> new Spread(each.value(), each.low(), each.high()))
+          .ifPresent(each -> object.put(metric.column, each));
+    }
+    return object;
+  }
+}

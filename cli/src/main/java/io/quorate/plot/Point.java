@@ -1,4 +1,0 @@
-package io.quorate.plot;
-
-/** One point of a curve, with its range in both directions. */
-public record Point(Range x, Range y, Mark mark) {}

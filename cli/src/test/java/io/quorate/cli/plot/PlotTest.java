@@ -1,0 +1,316 @@
+package io.quorate.cli.plot;
+
+import static io.quorate.cli.plot.Samples.curve;
+import static io.quorate.cli.plot.Samples.linear;
+import static io.quorate.cli.plot.Samples.log;
+import static io.quorate.cli.plot.Samples.plot;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.within;
+
+import java.awt.geom.Point2D;
+import java.awt.geom.Rectangle2D;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.w3c.dom.Element;
+
+final class PlotTest {
+  private static final boolean X = true;
+  private static final boolean Y = false;
+
+  /** The first curve's colour, as markers and as lines spell it. */
+  private static final String MARKER = "#0072b2";
+
+  private static final String LINE = "rgb(0,114,178)";
+
+  static Stream<Named<Plot>> samples() {
+    return Samples.all().entrySet().stream().map(each -> Named.of(each.getKey(), each.getValue()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("samples")
+  void noTextIsCutOffOrOverlaps(Plot plot) {
+    assertLegible(Picture.of(plot));
+  }
+
+  private static void assertLegible(Picture picture) {
+    List<Rectangle2D> boxes = picture.textBoxes();
+    assertThat(boxes).as("%s", picture.texts()).isNotEmpty().allMatch(picture.page()::contains);
+    for (int index = 0; index < boxes.size(); index++) {
+      assertThat(boxes.subList(0, index))
+          .as("%s", picture.texts())
+          .noneMatch(boxes.get(index)::intersects);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("samples")
+  void aPlotIsSelfContainedAndCannotDisturbAPage(Plot plot) {
+    Picture picture = Picture.of(plot);
+
+    assertThat(picture.root().getAttribute("viewBox"))
+        .isEqualTo("0 0 520 " + picture.root().getAttribute("height"));
+    assertThat(picture.all("title").getFirst().getTextContent()).isEqualTo(plot.title());
+    assertThat(picture.all("rect").getFirst().getAttribute("fill")).isEqualTo("#ffffff");
+    assertThat(picture.all("*"))
+        .noneMatch(
+            each ->
+                Stream.of("id", "class", "style", "href", "clip-path").anyMatch(each::hasAttribute))
+        .extracting(Element::getTagName)
+        .isSubsetOf("title", "g", "rect", "line", "path", "circle", "text", "tspan");
+  }
+
+  /** Without java.desktop there are no fonts and no display. */
+  @Tag("real")
+  @Test
+  void aBareJavaInAnotherLocaleDrawsTheSameAndLogsNothing()
+      throws IOException, InterruptedException {
+    Process java =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "--limit-modules=java.base",
+                "-Duser.language=ar",
+                "-Duser.country=EG",
+                "-Dstdout.encoding=UTF-8",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Samples.class.getName())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        .isEqualTo(Samples.all().values().stream().map(Plot::svg).collect(Collectors.joining()));
+    assertThat(java.waitFor()).isZero();
+  }
+
+  @Test
+  void pointsLieAtTheirTicksAndAreJoinedInTheirOrder() {
+    Picture picture = Picture.of(plot(linear("x"), log("y"), curve("a", 10, 0.1, 30, 1, 20, 100)));
+
+    List<Point2D> line = Picture.corners(picture.inPanel("path", "stroke", LINE).getFirst());
+    assertThat(line).hasSize(3);
+    assertAt(picture, line.get(0), "10", "0.1");
+    assertAt(picture, line.get(1), "30", "1");
+    assertAt(picture, line.get(2), "20", "100");
+    assertThat(picture.inPanel("circle", "fill", MARKER)).map(Picture::centre).isEqualTo(line);
+    assertThat(picture.tick(Y, "0.1") - picture.tick(Y, "1"))
+        .isCloseTo(picture.tick(Y, "10") - picture.tick(Y, "100"), within(0.05));
+  }
+
+  @Test
+  void rangesAreBarsInBothDirections() {
+    Point point = new Point(new Range(20, 10, 50), new Range(3, 2, 5), Mark.FINE);
+    Picture picture =
+        Picture.of(plot(linear("x"), linear("y"), new Curve("a", Stroke.MEASURED, List.of(point))));
+
+    List<List<Point2D>> bars =
+        picture.inPanel("path", "stroke", LINE).stream()
+            .map(Picture::corners)
+            .filter(each -> each.getFirst().distance(each.getLast()) > 20)
+            .toList();
+    assertThat(bars).hasSize(2);
+    assertAt(picture, bars.getFirst().getFirst(), "10", "3");
+    assertAt(picture, bars.getFirst().getLast(), "50", "3");
+    assertAt(picture, bars.getLast().getFirst(), "20", "2");
+    assertAt(picture, bars.getLast().getLast(), "20", "5");
+  }
+
+  @Test
+  void zeroHasAPlaceOnALogarithmicAxis() {
+    Point point = new Point(Range.of(10), new Range(1, 0, 100), Mark.FINE);
+    Curve curve =
+        new Curve(
+            "a", Stroke.MEASURED, List.of(new Point(Range.of(0), Range.of(0), Mark.FINE), point));
+    Picture picture = Picture.of(plot(log("x"), log("y"), curve));
+
+    assertAt(
+        picture, Picture.centre(picture.inPanel("circle", "fill", MARKER).getFirst()), "0", "0");
+    assertThat(picture.inPanel("path", "stroke", LINE))
+        .flatMap(Picture::corners)
+        .anySatisfy(each -> assertAt(picture, each, "10", "0"));
+  }
+
+  private static void assertAt(Picture picture, Point2D point, String x, String y) {
+    assertThat(point.distance(picture.tick(X, x), picture.tick(Y, y))).isLessThan(0.05);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          LINEAR | 3 5 7 9        | 3 5 7 9                       | 0 2 4 6 8 10
+          LINEAR | 1 2            | 1 2                           | 0 0.5 1 1.5 2
+          LINEAR | 821 821        | 0 200 400 600 800             | 0 200 400 600 800
+          LINEAR | 101 102        | 101 102                       | 0 20 40 60 80 100
+          LINEAR | 913 39876      | 0 10,000 20,000 30,000 40,000 | 0 10,000 20,000 30,000 40,000
+          LINEAR | 913 1987654    | 0 500k 1M 1.5M 2M             | 0 500k 1M 1.5M 2M
+          LINEAR | 0.0123 0.3     | 0 0.05 0.1 0.15 0.2 0.25 0.3  | 0 0.05 0.1 0.15 0.2 0.25 0.3
+          LOG    | 0.0123 9.87    | 0.01 0.1 1 10                 | 0.01 0.1 1 10
+          LOG    | 0.125 0.25 0.5 | 0.1 0.2 0.5                   | 0.1 0.2 0.5
+          LOG    | 1 4 32 256     | 1 4 32 256                    | 1 10 100
+          """)
+  void ticksAreRoundNumbers(Scale scale, String values, String onX, String onY) {
+    double[] numbers =
+        Stream.of(values, values)
+            .flatMap(each -> Stream.of(each.split(" ")))
+            .mapToDouble(Double::parseDouble)
+            .sorted()
+            .toArray();
+    Axis axis = new Axis("both", scale, List.of());
+    Picture picture = Picture.of(plot(axis, axis, curve("a", numbers)));
+
+    assertThat(String.join(" ", picture.labels(X))).isEqualTo(onX);
+    assertThat(String.join(" ", picture.labels(Y))).isEqualTo(onY);
+  }
+
+  @Test
+  void aPointWithoutAPlaceIsCountedAndInterruptsTheLine() {
+    List<Point> points = new ArrayList<>(curve("", 1, 1, 2, 2, 4, 2, 5, 1, 6, -1).points());
+    points.add(2, new Point(Range.of(3), Range.of(Double.NaN), Mark.FAILED));
+    Picture picture =
+        Picture.of(
+            plot(linear("x"), log("y"), new Curve("a", Stroke.MEASURED, points), curve("b")));
+
+    assertThat(picture.inPanel("path", "stroke", LINE)).hasSize(2);
+    assertThat(String.join(" ", picture.texts()))
+        .contains("2 of 6 points of a; 1 failed.", "no points of b.");
+  }
+
+  @Test
+  void aPredictionIsDashedInTheColourOfItsMeasurement() {
+    Curve predicted = new Curve("a", Stroke.PREDICTED, curve("", 1, 3, 2, 4).points());
+    Picture picture =
+        Picture.of(
+            plot(
+                linear("x"),
+                linear("y"),
+                curve("a", 1, 1, 2, 2),
+                curve("b", 1, 5, 2, 6),
+                predicted));
+
+    assertThat(picture.inPanel("path", "stroke", LINE))
+        .map(each -> each.hasAttribute("stroke-dasharray"))
+        .containsExactly(false, true);
+    assertThat(picture.texts()).containsOnlyOnce("a", "b", "measured", "predicted");
+  }
+
+  @Test
+  void theLegendExplainsOnlyTheSignsThatAppear() {
+    String[] signs = {"measured", "predicted", "overloaded", "failed", "min to max"};
+    Picture picture = Picture.of(Samples.latency());
+
+    assertThat(picture.texts()).contains(signs);
+    assertThat(picture.inPanel("circle", "fill", "#ffffff")).as("overloaded").hasSize(2);
+    assertThat(picture.inPanel("line", "stroke", "#000000")).as("two crosses").hasSize(4);
+    assertThat(Picture.of(Samples.members()).texts()).doesNotContain(signs);
+  }
+
+  @Test
+  void aSeriesHasABandAndNoMarkers() {
+    Picture picture = Picture.of(Samples.failOver());
+
+    assertThat(picture.all("circle")).isEmpty();
+    assertThat(picture.inPanel("path", "fill", LINE)).hasSize(1);
+    assertThat(picture.inPanel("path", "stroke", LINE)).hasSize(1);
+  }
+
+  @Test
+  void aCoveredCurveIsDrawnLarger() {
+    Picture covered = Picture.of(Samples.members());
+    Picture alone =
+        Picture.of(plot(linear("x"), linear("y"), Samples.members().curves().getFirst()));
+
+    double radius = Picture.number(alone.all("circle").getFirst(), "r");
+    assertThat(covered.inPanel("circle", "fill", MARKER))
+        .hasSize(4)
+        .allMatch(each -> Picture.number(each, "r") > radius + 2);
+    assertThat(Picture.number(covered.inPanel("path", "stroke", LINE).getFirst(), "stroke-width"))
+        .isGreaterThan(
+            Picture.number(alone.inPanel("path", "stroke", LINE).getFirst(), "stroke-width") + 1);
+  }
+
+  @Test
+  void twelveCurvesDifferWithoutColour() {
+    List<String> markers = new ArrayList<>();
+    for (Curve curve : Samples.twelve().curves()) {
+      Sheet sheet = new Sheet();
+      Pen.of(Samples.twelve(), curve).marker(sheet, new Place(0.5, 0.5), Mark.FINE, 8);
+      markers.add(sheet.bare(Sheet.HEIGHT_MIN).replaceAll("#\\w{6}", ""));
+    }
+    assertThat(markers).hasSize(12).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void markupStaysText() {
+    String shown = String.join("", Picture.of(Samples.markup()).texts()).replace(" ", "");
+
+    // The title, the caption, two axes, a category and a curve.
+    assertThat(shown.split(Pattern.quote(Samples.MARKUP.replace(" ", "")), -1)).hasSize(6 + 1);
+  }
+
+  @Test
+  void whatXmlCannotHoldIsReplaced() {
+    Plot plot = plot(linear("x"), linear("y"), curve("a\0\033\ud800 \ud83d\ude00", 1, 1));
+
+    assertThat(Picture.of(plot).texts()).contains("a\ufffd\ufffd\ufffd \ud83d\ude00");
+  }
+
+  @Test
+  void onlyXHasCategories() {
+    Axis y = new Axis("y", Scale.LINEAR, List.of("a"));
+
+    assertThatIllegalArgumentException().isThrownBy(() -> plot(linear("x"), y));
+  }
+
+  @Tag("slow")
+  @Test
+  void anyNumbersGiveALegiblePlotWithEveryPointDrawnOrCounted() {
+    Random random = new Random(7);
+    for (int round = 0; round < 60; round++) {
+      double xUnit = Math.pow(10, random.nextInt(-8, 12));
+      double yUnit = Math.pow(10, random.nextInt(-8, 12));
+      List<Point> points =
+          Stream.generate(() -> new Point(range(random, xUnit), range(random, yUnit), Mark.FINE))
+              .limit(random.nextInt(1, 6))
+              .toList();
+      Axis x = random.nextBoolean() ? log("x") : linear("x");
+      Axis y = random.nextBoolean() ? log("y") : linear("y");
+      Picture picture = Picture.of(plot(x, y, new Curve("a", Stroke.MEASURED, points)));
+
+      assertLegible(picture);
+      assertThat(picture.labels(Y)).as("%s", points).hasSizeGreaterThan(1).doesNotHaveDuplicates();
+      int missing = points.size() - picture.inPanel("circle", "fill", MARKER).size();
+      assertThat(String.join(" ", picture.texts()).contains(missing + " of " + points.size()))
+          .as("%s", points)
+          .isEqualTo(missing > 0);
+    }
+  }
+
+  private static Range range(Random random, double unit) {
+    double[] odd = {
+      0, -0.0, -unit, Double.NaN, Double.POSITIVE_INFINITY, Double.MAX_VALUE, Double.MIN_VALUE
+    };
+    double value = unit * (random.nextBoolean() ? random.nextDouble(10) : random.nextInt(1, 4));
+    return switch (random.nextInt(8)) {
+      case 0 -> Range.of(odd[random.nextInt(odd.length)]);
+      case 1 -> new Range(value, odd[random.nextInt(odd.length)], odd[random.nextInt(odd.length)]);
+      case 2 -> new Range(value, value / 2, value * 3);
+      default -> Range.of(value);
+    };
+  }
+}

@@ -1,0 +1,118 @@
+package io.quorate.base.file;
+
+import java.util.Locale;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.schema.FailsafeSchema;
+
+/**
+ * Parses one YAML 1.2 document into entries with source positions. Scalars stay text until the
+ * caller interprets them, so {@code NO} can be a name and {@code 007} keeps its zeros.
+ */
+public final class YamlFile {
+
+  /** Limits the composer's recursion. */
+  private static final int DEPTH_MAX = 16;
+
+  private YamlFile() {}
+
+  /**
+   * The file's single document.
+   *
+   * @throws BadFile if it is empty, not YAML, nested too deeply, or has more than one document
+   */
+  public static Entry parse(TextFile given) {
+    return new Entry(compose(given, PasteCleanup.clean(given)));
+  }
+
+  /** Parses a repaired text, whose lines have the same numbers as those of the given file. */
+  static Node compose(TextFile given, String text) {
+    TextFile file = new TextFile(given.name(), text);
+    LoadSettings settings =
+        LoadSettings.builder()
+            .setLabel(file.name())
+            .setSchema(new FailsafeSchema())
+            // Entry rejects such keys with their position; the composer gives none.
+            .setAllowNonScalarKeys(true)
+            // Accept any %YAML version: the differences do not affect these files.
+            .setVersionFunction(version -> version)
+            .build();
+    try {
+      checkDepth(file, settings);
+      return new Compose(settings)
+          .composeString(text)
+          .orElseThrow(() -> BadFile.whole(file.name(), "is empty", "start from an example"));
+    } catch (MarkedYamlEngineException e) {
+      throw syntax(given, file, e);
+    } catch (ReaderException e) {
+      throw badCharacter(file, e);
+    } catch (YamlEngineException | IllegalArgumentException e) {
+      throw BadFile.whole(file.name(), "is not YAML (" + e.getMessage() + ")", "fix the syntax");
+    }
+  }
+
+  /** Checks the nesting depth with the event parser, which does not recurse. */
+  private static void checkDepth(TextFile file, LoadSettings settings) {
+    int depth = 0;
+    for (Event event : new Parse(settings).parseString(file.text())) {
+      if (event instanceof CollectionStartEvent) {
+        depth++;
+      } else if (event instanceof CollectionEndEvent) {
+        depth--;
+      }
+      if (depth > DEPTH_MAX) {
+        Mark mark = event.getStartMark().orElseThrow();
+        throw BadFile.at(
+            file.name(),
+            mark.getLine() + 1,
+            mark.getColumn() + 1,
+            "nested deeper than " + DEPTH_MAX + " levels",
+            "check the brackets and the indentation");
+      }
+    }
+  }
+
+  private static BadFile syntax(TextFile given, TextFile file, MarkedYamlEngineException e) {
+    Mark mark = e.getProblemMark().or(e::getContextMark).orElse(null);
+    int line = mark == null ? 0 : mark.getLine() + 1;
+    int column = mark == null ? 0 : mark.getColumn() + 1;
+    boolean amongKeys = String.valueOf(e.getContext()).contains("block mapping");
+    BadFile cause = SyntaxCause.mixedIndentation(given, line);
+    if (cause == null) {
+      cause = SyntaxCause.of(file, line, column, amongKeys);
+    }
+    if (cause != null) {
+      return cause;
+    }
+    String context =
+        e.getContext() == null || e.getContext().isEmpty() ? "" : e.getContext() + ", ";
+    String what = "not YAML: " + context + (e.getProblem() == null ? "" : e.getProblem());
+    String remedy = "check indentation, colons, brackets and quotes here and just above";
+    return mark == null
+        ? BadFile.whole(file.name(), what, remedy)
+        : BadFile.at(file.name(), line, column, what, remedy);
+  }
+
+  private static BadFile badCharacter(TextFile file, ReaderException e) {
+    int end = file.text().offsetByCodePoints(0, Math.min(e.getPosition(), codePoints(file)));
+    String before = file.text().substring(0, end);
+    int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
+    int column = before.length() - before.lastIndexOf('\n');
+    String what =
+        String.format(Locale.ROOT, "character U+%04X is not allowed in YAML", e.getCodePoint());
+    return BadFile.at(file.name(), line, column, what, "remove it");
+  }
+
+  private static int codePoints(TextFile file) {
+    return file.text().codePointCount(0, file.text().length());
+  }
+}

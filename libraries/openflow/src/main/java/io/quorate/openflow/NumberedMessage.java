@@ -1,0 +1,3 @@
+package io.quorate.openflow;
+
+record NumberedMessage(int version, int xid, OpenFlowMessage message) {}

@@ -1,3 +1,0 @@
-package io.quorate.ovs.openflow;
-
-record NumberedMessage(int version, int xid, OpenFlowMessage message) {}

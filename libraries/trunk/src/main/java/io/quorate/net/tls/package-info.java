@@ -1,9 +1,0 @@
-/**
- * Certificates in PEM files, which may be renewed while a server runs: see {@code RenewedTls}.
- *
- * <p>Internal: may change in any version.
- */
-@NullMarked
-package io.quorate.net.tls;
-
-import org.jspecify.annotations.NullMarked;
