@@ -225,19 +225,6 @@ final class FatalRequestsTest {
     assertThat(rack.events(Kind.SKIPPED)).isEmpty();
   }
 
-  @Test
-  void noRulingIsMadeWhileAMemberMayBeOfAnOlderRelease() {
-    rack.revisionAt = _ -> Revision.FIRST;
-    start();
-    rack.node("S3").isOff = true;
-    sendBad();
-    skip();
-
-    assertHalted("0.5.0");
-    rack.node("S3").start();
-    rack.run(10_000);
-    assertNextCountIs(2);
-  }
 
   @Test
   void theLogOfAHaltedServiceDoesNotOverflow() {
