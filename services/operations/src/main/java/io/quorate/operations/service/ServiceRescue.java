@@ -5,6 +5,8 @@ import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.hosts.supervision.RestartStatus;
 import io.quorate.operations.plan.FolderVote;
 import io.quorate.operations.plan.Rescue;
+import io.quorate.operations.plan.RescueWait;
+import io.quorate.operations.plan.RescueWait.Situation;
 import io.quorate.operations.server.HeldServers;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
@@ -16,10 +18,8 @@ import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -83,42 +83,35 @@ public final class ServiceRescue {
     };
   }
 
-  /**
-   * False as soon as a host is in step. A replay also brings back what a server had only in memory,
-   * so this waits while a replay advances.
-   */
+  /** Waits for the replays. False as soon as a host is in step. */
   public boolean isNeeded() {
     long startNs = service.options().hosts().start().timeout().toNanos();
-    long patienceNs = ServiceRestart.PATIENCE.toNanos();
-    long advancedNs = System.nanoTime();
-    Map<String, Long> furthest = new HashMap<>();
+    RescueWait wait = new RescueWait(ServiceRestart.PATIENCE.toNanos(), startNs, System.nanoTime());
     for (boolean hasTold = false; ; Wait.sleep(POLL_MS)) {
       PacketLogs logs = service.logs();
-      long waitedNs = System.nanoTime() - advancedNs;
-      if (logs.failedStart().isPresent()) {
-        return true;
+      Situation situation = situation(logs);
+      logs.hosts().forEach(each -> wait.hasRead(each.name(), each.packets(), System.nanoTime()));
+      if (wait.isOver(situation, System.nanoTime())) {
+        return situation == Situation.BLOCKED ? isBeyondHelp(logs) : situation != Situation.SERVING;
       }
-      if (!logs.hasLeader() || isDiskFull(logs)) {
-        if (waitedNs > patienceNs) {
-          return isBeyondHelp(logs);
-        }
-      } else if (logs.isRestarting() || isInStep()) {
-        return false;
-      } else if (logs.halt().isPresent()
-          ? logs.hosts().anyMatch(HostStatus::halted) || waitedNs > patienceNs
-          : isHopeless(logs) || waitedNs > Math.max(patienceNs, startNs)) {
-        return true;
-      } else if (!hasTold) {
+      if (!hasTold && situation != Situation.BLOCKED) {
         hasTold = true;
         logger.accept("no host is in step; waiting while a replay advances");
       }
-      for (HostStatus each : logs.hosts().toList()) {
-        if (each.packets() > furthest.getOrDefault(each.name(), 0L)) {
-          furthest.put(each.name(), each.packets());
-          advancedNs = System.nanoTime();
-        }
-      }
     }
+  }
+
+  private Situation situation(PacketLogs logs) {
+    if (logs.failedStart().isPresent()) {
+      return Situation.FAILED_START;
+    } else if (!logs.hasLeader() || isDiskFull(logs)) {
+      return Situation.BLOCKED;
+    } else if (logs.isRestarting() || isInStep()) {
+      return Situation.SERVING;
+    } else if (logs.halt().isPresent()) {
+      return logs.hosts().anyMatch(HostStatus::halted) ? Situation.HALTED : Situation.HALTING;
+    }
+    return isHopeless(logs) ? Situation.HOPELESS : Situation.REPLAYING;
   }
 
   private boolean isInStep() {
