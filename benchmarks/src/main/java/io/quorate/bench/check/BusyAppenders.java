@@ -1,40 +1,35 @@
 package io.quorate.bench.check;
 
 import io.quorate.check.history.Edn;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
-import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes histories of a key-value store whose clients take turns as {@link BusyClients} do. The
- * shares are those of Porcupine's {@code c50-ok}: 46 % gets, 5 % puts and 49 % appends. Each update
- * has a text of its own, and each key is empty at first.
+ * Makes histories of a key-value store whose clients take {@link Turns}. The shares are those of
+ * Porcupine's {@code c50-ok}: 46 % gets, 5 % puts and 49 % appends. Each update has a text of its
+ * own, and each key is empty at first.
  */
-final class BusyAppenders {
+final class BusyAppenders extends Turns<BusyAppenders.Client> {
   private static final int OPERATIONS = 2_000;
   private static final int GETS_PERCENT = 46;
   private static final int PUTS_PERCENT = 5;
   private static final long SEED = 1;
 
-  private static final class Client {
-    int process;
+  static final class Client extends Turns.Client {
     int updates;
     String f = "";
     int key;
     @Nullable String value;
-    boolean effective;
   }
 
-  private final Random random = new Random(SEED);
   private final StringBuilder edn = new StringBuilder();
   private final String[] texts;
   private int operations;
   private boolean wrongReadIsDue;
 
   private BusyAppenders(int keys, boolean hasWrongRead) {
+    super(SEED);
     this.texts = new String[keys];
     this.wrongReadIsDue = hasWrongRead;
     Arrays.fill(texts, "");
@@ -45,41 +40,33 @@ final class BusyAppenders {
    * returns a text without its first update.
    */
   static String history(int clients, int keys, boolean hasWrongRead) {
-    return new BusyAppenders(keys, hasWrongRead).run(clients);
+    BusyAppenders made = new BusyAppenders(keys, hasWrongRead);
+    made.run(clients);
+    return made.edn.toString();
   }
 
-  private String run(int clients) {
-    List<Client> busy = new ArrayList<>();
-    for (int i = 0; i < clients; i++) {
-      Client client = new Client();
-      client.process = i;
-      busy.add(client);
-      invoke(client);
-    }
-    while (!busy.isEmpty()) {
-      int drawn = random.nextInt(busy.size());
-      Client client = busy.get(drawn);
-      if (!client.effective) {
-        takeEffect(client);
-        continue;
-      }
-      write(client, "ok");
-      if (operations < OPERATIONS) {
-        invoke(client);
-      } else {
-        busy.remove(drawn);
-      }
-    }
-    return edn.toString();
+  @Override
+  Client newClient() {
+    return new Client();
   }
 
-  private void invoke(Client client) {
+  @Override
+  boolean wantsMore() {
+    return operations < OPERATIONS;
+  }
+
+  @Override
+  void complete(Client client) {
+    write(client, "ok");
+  }
+
+  @Override
+  void invoke(Client client) {
     int draw = random.nextInt(100);
     client.f = draw < GETS_PERCENT ? "get" : draw < GETS_PERCENT + PUTS_PERCENT ? "put" : "append";
     client.key = random.nextInt(texts.length);
     client.value =
         draw < GETS_PERCENT ? null : "x " + client.process + " " + client.updates++ + " y";
-    client.effective = false;
     operations++;
     write(client, "invoke");
   }
@@ -96,8 +83,8 @@ final class BusyAppenders {
             Edn.print(client.value)));
   }
 
-  private void takeEffect(Client client) {
-    client.effective = true;
+  @Override
+  void takeEffect(Client client) {
     switch (client.f) {
       case "get" -> client.value = seen(texts[client.key]);
       case "put" -> texts[client.key] = String.valueOf(client.value);

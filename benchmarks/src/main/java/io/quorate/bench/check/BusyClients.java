@@ -6,22 +6,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes histories of a cas-register, or of one for each key, with clients that always have an
- * operation pending: each invokes the next in the same instant in which the last one returned. In
- * each step a client is drawn, each as likely as the others; its operation takes effect, or, if it
- * has, returns. So a history is linearizable by construction, unless a stale read is asked for.
+ * Makes histories of a cas-register, or of one for each key, with clients that take {@link Turns}.
+ * A history is linearizable unless a stale read is asked for.
  *
  * <p>Half of the operations are reads, a quarter writes and a quarter cas, their arguments drawn
  * from the values. A cas that finds another value fails. A crash takes the place of an effect, and
  * one in two crashed operations has taken effect all the same; the client goes on as another
- * process. All is drawn from one seed ({@link Random}, whose sequence is part of the Java
- * platform), so a history can be made again anywhere.
+ * process.
  */
-final class BusyClients {
+final class BusyClients extends Turns<BusyClients.Client> {
 
   /**
    * What to draw.
@@ -66,19 +62,16 @@ final class BusyClients {
     }
   }
 
-  private static final class Client {
-    int process;
+  static final class Client extends Turns.Client {
     int operation;
     String f = "";
     int key;
     @Nullable Object input;
     @Nullable Object output;
-    boolean effective;
     boolean refused;
   }
 
   private final Shape shape;
-  private final Random random;
   private final HistoryRecorder recorder = new HistoryRecorder();
   private final Object[] registers;
   private final List<Object> past = new ArrayList<>();
@@ -88,8 +81,9 @@ final class BusyClients {
   private int nextProcess;
 
   private BusyClients(Shape shape, long seed) {
+    super(seed);
     this.shape = shape;
-    this.random = new Random(seed);
+    this.nextProcess = shape.clients();
     this.registers = new Object[shape.keys()];
     this.staleReadIsDue = shape.staleRead();
     Arrays.fill(registers, 0L);
@@ -97,42 +91,29 @@ final class BusyClients {
 
   /** A history of registers that hold 0 at first. */
   static History history(Shape shape, long seed) {
-    return new BusyClients(shape, seed).run();
+    BusyClients made = new BusyClients(shape, seed);
+    made.run(shape.clients());
+    return made.recorder.history();
   }
 
-  private History run() {
-    List<Client> busy = new ArrayList<>();
-    for (int i = 0; i < shape.clients(); i++) {
-      Client client = new Client();
-      client.process = nextProcess++;
-      busy.add(client);
-      invoke(client);
-    }
-    while (!busy.isEmpty()) {
-      int drawn = random.nextInt(busy.size());
-      Client client = busy.get(drawn);
-      if (!client.effective) {
-        takeEffect(client);
-      } else {
-        complete(client);
-        if (recorder.operations() < shape.operations()) {
-          invoke(client);
-        } else {
-          busy.remove(drawn);
-        }
-      }
-    }
-    return recorder.history();
+  @Override
+  Client newClient() {
+    return new Client();
   }
 
-  private void invoke(Client client) {
+  @Override
+  boolean wantsMore() {
+    return recorder.operations() < shape.operations();
+  }
+
+  @Override
+  void invoke(Client client) {
     double draw = random.nextDouble();
     boolean reads = draw < 0.5;
     boolean writes = shape.values() == 0 || draw < 0.75;
     client.f = reads ? "read" : writes ? "write" : "cas";
     client.input = reads ? null : writes ? (Object) value() : List.of(value(), value());
     client.key = random.nextInt(shape.keys());
-    client.effective = false;
     Object key = shape.keys() > 1 ? (Object) (long) client.key : null;
     client.operation = recorder.invoke(client.process, client.f, key, client.input, 0);
   }
@@ -141,8 +122,8 @@ final class BusyClients {
     return shape.values() == 0 ? nextValue++ : random.nextInt(shape.values());
   }
 
-  private void takeEffect(Client client) {
-    client.effective = true;
+  @Override
+  void takeEffect(Client client) {
     boolean crashes = random.nextDouble() < shape.crashes();
     if (!crashes || random.nextBoolean()) {
       apply(client);
@@ -150,7 +131,8 @@ final class BusyClients {
     if (crashes) {
       recorder.info(client.process, null, 0);
       client.process = nextProcess++;
-      if (recorder.operations() < shape.operations()) {
+      if (wantsMore()) {
+        client.effective = false;
         invoke(client);
       }
     }
@@ -190,7 +172,8 @@ final class BusyClients {
     return held;
   }
 
-  private void complete(Client client) {
+  @Override
+  void complete(Client client) {
     if (!recorder.isPending(client.process)) {
       return;
     }

@@ -3,70 +3,50 @@ package io.quorate.bench.check;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryRecorder;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
-import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes histories of a FIFO queue with clients that always have an operation pending, as {@link
- * BusyClients} does of registers: half of the operations enqueue, each a value of its own, and half
- * dequeue. A dequeue that finds the queue empty fails.
+ * Makes histories of a FIFO queue with clients that take {@link Turns}: half of the operations
+ * enqueue, each a value of its own, and half dequeue. A dequeue that finds the queue empty fails.
  */
-final class BusyQueue {
+final class BusyQueue extends Turns<BusyQueue.Client> {
 
-  private static final class Client {
-    int process;
+  static final class Client extends Turns.Client {
     boolean enqueues;
     long value;
-    boolean effective;
     @Nullable Object dequeued;
   }
 
   private final int operations;
-  private final Random random;
   private final HistoryRecorder recorder = new HistoryRecorder();
   private final Deque<Long> queue = new ArrayDeque<>();
   private long nextValue = 1;
 
   private BusyQueue(int operations, long seed) {
+    super(seed);
     this.operations = operations;
-    this.random = new Random(seed);
   }
 
   /** A history of a queue that is empty at first. */
   static History history(int clients, int operations, long seed) {
-    return new BusyQueue(operations, seed).run(clients);
+    BusyQueue made = new BusyQueue(operations, seed);
+    made.run(clients);
+    return made.recorder.history();
   }
 
-  private History run(int clients) {
-    List<Client> busy = new ArrayList<>();
-    for (int process = 0; process < clients; process++) {
-      Client client = new Client();
-      client.process = process;
-      busy.add(client);
-      invoke(client);
-    }
-    while (!busy.isEmpty()) {
-      int drawn = random.nextInt(busy.size());
-      Client client = busy.get(drawn);
-      if (!client.effective) {
-        takeEffect(client);
-      } else {
-        complete(client);
-        if (recorder.operations() < operations) {
-          invoke(client);
-        } else {
-          busy.remove(drawn);
-        }
-      }
-    }
-    return recorder.history();
+  @Override
+  Client newClient() {
+    return new Client();
   }
 
-  private void invoke(Client client) {
-    client.effective = false;
+  @Override
+  boolean wantsMore() {
+    return recorder.operations() < operations;
+  }
+
+  @Override
+  void invoke(Client client) {
     client.enqueues = random.nextBoolean();
     if (client.enqueues) {
       client.value = nextValue++;
@@ -76,8 +56,8 @@ final class BusyQueue {
     }
   }
 
-  private void takeEffect(Client client) {
-    client.effective = true;
+  @Override
+  void takeEffect(Client client) {
     if (client.enqueues) {
       queue.add(client.value);
     } else {
@@ -85,7 +65,8 @@ final class BusyQueue {
     }
   }
 
-  private void complete(Client client) {
+  @Override
+  void complete(Client client) {
     if (client.enqueues) {
       recorder.ok(client.process, 0);
     } else if (client.dequeued != null) {
