@@ -1,6 +1,6 @@
 package com.example.raft;
 
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,7 +12,8 @@ final class Chunks {
   private static final int HEADER_BYTES = 7 * Integer.BYTES;
 
   private final boolean checksOffsets;
-  private final ByteArrayOutputStream joined = new ByteArrayOutputStream();
+  private final List<byte[]> parts = new ArrayList<>();
+  private int length;
 
   /** Of the snapshot that is arriving. */
   private int index;
@@ -35,13 +36,20 @@ final class Chunks {
   /** The snapshot that this chunk completes, or null. After a gap, the leader must begin again. */
   @Nullable Snapshot join(Rpc.Install install) {
     if (install.offset() == 0) {
-      joined.reset();
+      parts.clear();
+      length = 0;
       index = install.chunk().index();
     }
-    if (install.chunk().index() != index || (checksOffsets && install.offset() != joined.size())) {
+    if (install.chunk().index() != index || (checksOffsets && install.offset() != length)) {
       return null;
     }
-    joined.writeBytes(install.chunk().state());
-    return install.isLast() ? install.chunk().with(joined.toByteArray()) : null;
+    parts.add(install.chunk().state());
+    length += install.chunk().state().length;
+    if (!install.isLast()) {
+      return null;
+    }
+    ByteBuffer joined = ByteBuffer.allocate(length);
+    parts.forEach(joined::put);
+    return install.chunk().with(joined.array());
   }
 }

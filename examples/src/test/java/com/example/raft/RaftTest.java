@@ -8,6 +8,7 @@ import io.quorate.fixture.Rounds;
 import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
+import io.quorate.testkit.Exploration;
 import io.quorate.testkit.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -175,5 +176,15 @@ final class RaftTest {
 
     assertThatThrownBy(trial::check).hasMessageContaining("failed with seed");
     assertThatThrownBy(trial::check).hasMessageContaining("still fails as in");
+  }
+
+  @Tag("slow")
+  @Test
+  void theManualsExplorationPasses() throws IOException {
+    Exploration.of(Raft::new).values(1).crashes(1).check();
+
+    assertThat(
+            Files.readString(Path.of(System.getProperty("quorate.root"), "docs/test/explore.md")))
+        .contains("Exploration.of(Raft::new).values(1).crashes(1).check();");
   }
 }
