@@ -14,6 +14,10 @@
   <description>What several modules need: text files, YAML with positions, units, JSON, atomic writes, seeded randomness.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
     <!-- Optional, so that a module gets only the parser that it declares itself. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -176,7 +176,7 @@ final class ArchitectureTest {
             "io.quorate.openflow.ovsdb")
         .should()
         .dependOnClassesThat()
-        .haveNameMatching("io.quorate.base.file.(ConfigFile|Entry|Fields|ProgramLine|YamlFile)")
+        .haveNameMatching("io.quorate.base.file.(Entry|Fields|ProgramLine|YamlFile)")
         .check(OURS);
   }
 

@@ -2,7 +2,6 @@ package io.quorate.check.history;
 
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.text.TextBytes;
-import io.quorate.base.text.UnsupportedCompression;
 import io.quorate.check.guess.EventSink;
 import io.quorate.check.guess.Guesses;
 import io.quorate.check.parse.Parsers;
@@ -99,7 +98,7 @@ public final class HistoryReader {
     }
   }
 
-  /** Reads a plain or gzipped stream in any encoding that {@link TextBytes} detects. */
+  /** Reads a plain or gzipped stream in UTF-8, or with a byte-order mark. */
   public static History read(String name, InputStream bytes, Keying keying) {
     return read(name, bytes, keying, Answers.NONE, FieldNames.NONE);
   }
@@ -109,8 +108,6 @@ public final class HistoryReader {
       String name, InputStream bytes, Keying keying, Answers answers, FieldNames fields) {
     try {
       return read(name, TextBytes.reader(bytes), keying, answers, fields);
-    } catch (UnsupportedCompression e) {
-      throw new MalformedHistory(name, 0, String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw new MalformedHistory(name, 0, "cannot be read: " + e.getMessage());
     }

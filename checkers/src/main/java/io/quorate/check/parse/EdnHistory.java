@@ -1,5 +1,6 @@
 package io.quorate.check.parse;
 
+import io.quorate.base.text.Lookalikes;
 import io.quorate.check.guess.EventSink;
 import io.quorate.check.guess.RawEvent;
 import io.quorate.check.history.Edn;
@@ -49,7 +50,9 @@ final class EdnHistory {
               "an unexpected " + (char) c + " where an event must be a map; is a bracket missing?");
       default ->
           throw source.malformed(
-              "an event must be a map such as {:process 0, :type :invoke, :f :read, :value nil}");
+              Lookalikes.in(Character.toString(c)) instanceof String found
+                  ? found + "; type the line again"
+                  : "an event must be a map such as {:process 0, :type :invoke, :f :read, :value nil}");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.check.parse;
 
+import io.quorate.base.text.Lookalikes;
 import io.quorate.check.collect.Interner;
 import io.quorate.check.guess.Vocabulary;
 import io.quorate.check.history.Keyword;
@@ -60,6 +61,9 @@ final class EdnTokens {
       return knownValue[cell];
     }
     String text = new String(token, 0, size);
+    if (Lookalikes.in(text) instanceof String found) {
+      throw source.malformed(found + "; type the line again");
+    }
     Object value = valueOf(text);
     knownText[cell] = text;
     knownValue[cell] = value;

@@ -1,5 +1,6 @@
 package io.quorate.check.parse;
 
+import io.quorate.base.text.Lookalikes;
 import io.quorate.check.guess.EventSink;
 import io.quorate.check.guess.RawEvent;
 import io.quorate.check.history.Keyword;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses log lines of the form {@code [logger prefix] process type f value [error]}. */
 final class LogHistory {
   private static final Pattern TYPE = Pattern.compile("\\s:((?i)invoke|ok|fail|info)(?=\\s|$)");
+  private static final Pattern ANY_TYPE = Pattern.compile("(?i):(invoke|ok|fail|info)\\b");
   private static final Pattern FIRST_WORD = Pattern.compile("\\s*:?(\\S+)");
   private static final Pattern KEYWORD = Pattern.compile(":\\S+");
   private static final Pattern PROCESS = Pattern.compile("-?[0-9]+|:?nemesis");
@@ -74,6 +76,11 @@ final class LogHistory {
   }
 
   private void read(String line, long number) throws IOException {
+    // With another kind of blank, an event would be skipped as any other line of the log.
+    if (Lookalikes.in(line.split("\"", 2)[0]) instanceof String found
+        && ANY_TYPE.matcher(line).find()) {
+      throw new MalformedHistory(sink.file(), number, found + "; type the line again");
+    }
     Matcher type = TYPE.matcher(line);
     String process = type.find() ? wordBefore(line, type.start()) : "";
     if (!PROCESS.matcher(process).matches()) {

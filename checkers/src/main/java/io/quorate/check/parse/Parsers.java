@@ -1,5 +1,6 @@
 package io.quorate.check.parse;
 
+import io.quorate.base.text.TextBytes;
 import io.quorate.check.guess.EventSink;
 import io.quorate.check.history.MalformedHistory;
 import java.io.BufferedReader;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.CharBuffer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,21 +23,21 @@ public final class Parsers {
   public static void history(Reader text, EventSink sink) {
     String name = sink.file();
     try {
-      BufferedReader reader =
-          new BufferedReader(
-              new PunctuationReader(new MarkdownReader(name, text)), LOOK_AHEAD_CHARS);
+      BufferedReader reader = new BufferedReader(text, LOOK_AHEAD_CHARS);
       switch (detect(reader, name)) {
         case EDN -> new EdnHistory(new Source(name, reader), sink).read();
         case JSON -> new JsonHistory(reader, sink).read();
         case LOG -> new LogHistory(reader, sink).read();
       }
+    } catch (TextBytes.NotText e) {
+      throw new MalformedHistory(name, e.line, "is not UTF-8; " + TextBytes.NotText.REMEDY);
     } catch (IOException e) {
       throw new MalformedHistory(name, 0, "cannot be read: " + e.getMessage());
     }
   }
 
   private static HistoryFormat detect(BufferedReader reader, String name) throws IOException {
-    String beginning = MarkdownReader.peek(reader, LOOK_AHEAD_CHARS);
+    String beginning = peek(reader);
     if (PYTHON.matcher(beginning).lookingAt()) {
       throw new MalformedHistory(
           name, 0, "has Python dictionaries instead of JSON; write them with json.dumps");
@@ -45,6 +47,17 @@ public final class Parsers {
       throw new MalformedHistory(name, 0, "has no events");
     }
     return format;
+  }
+
+  private static String peek(BufferedReader text) throws IOException {
+    CharBuffer ahead = CharBuffer.allocate(LOOK_AHEAD_CHARS);
+    text.mark(LOOK_AHEAD_CHARS);
+    int got = 0;
+    while (got >= 0 && ahead.hasRemaining()) {
+      got = text.read(ahead);
+    }
+    text.reset();
+    return ahead.flip().toString();
   }
 
   /** Parses exactly one EDN value, or throws {@link IllegalArgumentException}. */

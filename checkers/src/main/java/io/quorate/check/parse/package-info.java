@@ -1,7 +1,6 @@
 /**
- * The syntax of histories: EDN, JSON and Jepsen's log, also as pasted from a web page. Parsers pass
- * the fields of each event to an {@code EventSink}, which decides what they mean. Start at {@code
- * Parsers}.
+ * The syntax of histories: EDN, JSON and Jepsen's log. Parsers pass the fields of each event to an
+ * {@code EventSink}, which decides what they mean. Start at {@code Parsers}.
  *
  * <p>Internal: may change in any version.
  */

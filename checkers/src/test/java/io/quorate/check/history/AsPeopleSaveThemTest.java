@@ -190,12 +190,17 @@ class AsPeopleSaveThemTest {
         "'\\n' | '\\n\\n \\t'",
         "'\\n' | '\\n\u001a'",
       })
-  void blanksAndLineEndsOfOtherKinds(String plain, String other) {
+  void blanksAndLineEndsOfOtherKindsAreNeverMisread(String plain, String other) {
     String from = unquoted(plain);
     String to = unquoted(other);
     for (String text : List.of(MAPS, "; a note\n[" + MAPS + "]\n", LOG, JSON)) {
       byte[] saved = text.replace(from, to).getBytes(StandardCharsets.UTF_8);
-      assertWrites6(read(saved));
+      try {
+        assertWrites6(read(saved));
+      } catch (MalformedHistory refused) {
+        assertThat(to).as("is no ordinary blank").isNotIn("\r\n", "\n\n \t");
+        assertThat(refused).hasMessageFindingMatch("is not ASCII|invalid JSON|has no events");
+      }
     }
   }
 
@@ -211,16 +216,11 @@ class AsPeopleSaveThemTest {
   }
 
   @Test
-  void theFenceAndWhatStoodAroundItAreLeftOut() {
-    for (String text : List.of(MAPS, LOG, JSON)) {
-      assertWrites6(read("It's this:\n\n```edn\n" + text + "```\nThe (end)\n"));
-      assertWrites6(read("~~~\n" + text + "~~~\n"));
-      assertWrites6(read("````\n" + text + "````\n"));
-      assertWrites6(read("```\n" + text));
-      assertWrites6(read(text + "```\n"));
+  void aMarkdownFenceIsNamed() {
+    for (String text : List.of(MAPS, JSON)) {
       assertThatExceptionOfType(MalformedHistory.class)
-          .isThrownBy(() -> read("```\n" + text + "```\nand\n```\n" + text + "```\n"))
-          .withMessage("h:6: a second block of Markdown code; keep only one of them");
+          .isThrownBy(() -> read("```edn\n" + text + "```\n"))
+          .withMessageContaining("begins with '```edn'");
     }
   }
 
@@ -258,7 +258,9 @@ class AsPeopleSaveThemTest {
         .isThrownBy(() -> read(MAPS + "\0\0"))
         .withMessageStartingWith("h:3: zero bytes");
     String curly = JSON.replaceAll("\"(\\w+)\"", "\u201c$1\u201d");
-    assertThat(read(curly).calls()).isEqualTo(read(JSON).calls());
+    assertThatExceptionOfType(MalformedHistory.class)
+        .isThrownBy(() -> read(curly))
+        .withMessageStartingWith("h:1: U+201C LEFT DOUBLE QUOTATION MARK");
   }
 
   @Test
@@ -273,7 +275,7 @@ class AsPeopleSaveThemTest {
     assertWrites6(read(("\uFEFF" + MAPS).getBytes(StandardCharsets.UTF_8)));
     assertThatExceptionOfType(MalformedHistory.class)
         .isThrownBy(() -> read(new byte[] {'P', 'K', 3, 4, 0}))
-        .withMessage("h: is compressed with zip; decompress it first");
+        .withMessage("h:1: is not UTF-8; unpack the file, or save it as UTF-8");
   }
 
   private static History read(byte[] bytes) {

@@ -43,13 +43,6 @@ class DialectTest {
   }
 
   @Test
-  void withTheFenceThatWasCopiedToo() {
-    assertThat(meaning("\n```json\n" + CLEAN + "```\nAnd so on.\n")).isEqualTo(meaning(CLEAN));
-    assertThat(meaning("```\n{:process 3, :type :invoke, :f :read, :value nil}\n```"))
-        .isEqualTo(meaning("{:process 3, :type :invoke, :f :read, :value nil}"));
-  }
-
-  @Test
   void valuesThatAreNoNumber() {
     assertThat(meaning(CLEAN.replace("\"value\":7", "\"value\":NaN"))).contains(":value ##NaN");
   }

@@ -280,7 +280,7 @@ class MalformedHistoryTest {
     for (Path file : List.of(folder, folder.resolve("absent.edn"), noText)) {
       assertThatExceptionOfType(MalformedHistory.class)
           .isThrownBy(() -> HistoryReader.read(file))
-          .satisfies(e -> assertThat(e.getMessage()).startsWith(file + ": ").doesNotContain("\n"));
+          .satisfies(e -> assertThat(e.getMessage()).startsWith(file + ":").doesNotContain("\n"));
     }
   }
 

@@ -2,8 +2,10 @@ package io.quorate.check.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.StringReader;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,8 +69,11 @@ class OtherFormsTest {
     String edn =
         "{:process 0, :type :invoke, :f :put, :key \"a b\", :value \"\u00e9 \u201cx\u201d\"}";
 
-    assertThat(meaning(CLEAN.replace('"', '\u201d'))).isEqualTo(meaning(CLEAN));
-    assertThat(meaning(edn.replace("\"a b\"", "\u201ca b\u201d"))).isEqualTo(meaning(edn));
+    for (String typed :
+        List.of(CLEAN.replace('"', '\u201d'), edn.replace("\"a b\"", "\u201ca b\u201d"))) {
+      assertThatThrownBy(() -> read(typed))
+          .hasMessageContaining("DOUBLE QUOTATION MARK is not ASCII");
+    }
     assertThat(read(edn).calls().getFirst().input()).isEqualTo("\u00e9 \u201cx\u201d");
   }
 

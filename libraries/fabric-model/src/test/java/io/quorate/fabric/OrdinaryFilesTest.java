@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A fabric as people type, save and copy it is the fabric that they mean. */
+/** A fabric as people type, save and copy it is the fabric that they mean, or is refused. */
 class OrdinaryFilesTest {
 
   @TempDir private Path temp;
@@ -63,7 +63,6 @@ class OrdinaryFilesTest {
         "backup: no | backup: OFF",
         "latency: 1ms | latency: 1 Millisecond",
         "latency: 1ms | latency: 1000 usecs",
-        "80us..120us | 80–120 µs",
         "10Mbit/s | 10Mbit",
         "10Mbit/s | 10 Mb/s",
         "\"02:00:0a:0b:0c:0d\" | 02-00-0A-0B-0C-0D",
@@ -75,11 +74,9 @@ class OrdinaryFilesTest {
         "ip: 10.0.0.9 | ip: 010.000.000.009",
         "ip: 10.0.0.9 | ip: \"::ffff:10.0.0.9\"",
         "delivery: packets | delivery: Packets",
-        "fabric: small | fabric: “small”",
         "fabric: small | Fabric: small",
         "service-host: | SERVICE_HOST:",
         "service-host: | serviceHost:",
-        "fabric: small | fabric：ｓｍａｌｌ",
       })
   void inOtherWords(String clean, String typed) {
     assertThat(CLEAN).contains(clean);
@@ -94,36 +91,22 @@ class OrdinaryFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-16", "windows-1252", "windows-1251", "GBK"})
-  void inAnotherEncoding(String charset) {
-    String text = CLEAN.replace("small one", "kleines „Netz“ für Çetin, Сеть 网络");
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void withAByteOrderMarkAndAnyLineEnd(String charset) {
+    String text = "\ufeff" + CLEAN.replace("small one", "kleines „Netz“ für Çetin, Сеть 网络");
 
-    assertThat(meaning(text.getBytes(Charset.forName(charset)))).isEqualTo(meaning(CLEAN));
+    for (String end : List.of("\n", "\r\n", "\r")) {
+      assertThat(meaning(text.replace("\n", end).getBytes(Charset.forName(charset))))
+          .isEqualTo(meaning(CLEAN));
+    }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"\t", "\u00a0\u00a0", " \u00a0", "\u3000 ", "\u2003\u2003"})
-  void indentedByOtherThanSpaces(String blanks) {
-    assertThat(meaning(CLEAN.replace("\n  ", "\n" + blanks))).isEqualTo(meaning(CLEAN));
-    assertThat(meaning(CLEAN.replace("\n  members", "\n" + blanks + "members")))
-        .isEqualTo(meaning(CLEAN));
-  }
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "windows-1252", "windows-1251", "GBK"})
+  void anotherEncodingIsRefused(String charset) {
+    byte[] bytes = CLEAN.replace("small one", "für Сеть").getBytes(Charset.forName(charset));
 
-  @Test
-  void withWhatStoodAroundIt() {
-    String clean = meaning(CLEAN);
-
-    assertThat(meaning("```yaml\n" + CLEAN + "```\n")).isEqualTo(clean);
-    assertThat(meaning("Here it is:\n\n~~~\n" + CLEAN + "~~~\nIt's for: you\n")).isEqualTo(clean);
-    assertThat(meaning("```yaml\n" + CLEAN)).isEqualTo(clean);
-    assertThat(meaning(CLEAN + "```\n")).isEqualTo(clean);
-    assertThat(meaning(CLEAN.replace("flows: |\n", "flows: |\n  ```text\n") + "  ```\n"))
-        .as("only the flows were pasted")
-        .isEqualTo(clean);
-    assertThat(meaning("---\n" + CLEAN + "...\n")).isEqualTo(clean);
-    assertThatThrownBy(() -> meaning("```\n" + CLEAN + "```\n```\na: b\n```\n"))
-        .isInstanceOf(BadFile.class)
-        .hasMessageStartingWith("x.yaml:20:1: found a second Markdown code block");
+    assertThatThrownBy(() -> meaning(bytes)).hasMessageStartingWith("x.yaml:1:1: is not UTF-8;");
   }
 
   private static void assertRefused(String text, String message) {
@@ -132,31 +115,22 @@ class OrdinaryFilesTest {
         .hasMessageContaining(message);
   }
 
-  @Test
-  void whatIsNoYamlIsToldByItsCause() {
-    assertRefused(
-        "My fabric\n" + CLEAN, "x.yaml:1:1: \"My fabric\" is not \"key: value\"; write #");
-    assertRefused(
-        CLEAN.replace("latency: 80us", "latency:80us"),
-        "x.yaml:10:1: \"latency:80us..120us\" is not \"key: value\"; write a colon and a space");
-    assertRefused(
-        CLEAN.replace("members: ", "members = "),
-        "x.yaml:15:3: found \"members = [S1, S2]\"; write");
-    assertRefused(CLEAN.replace("fabric: ", "fabric = "), "x.yaml:2:1: \"fabric = small\" is no");
-    for (String margin : List.of("> ", "+", "7  ")) {
-      assertRefused(
-          CLEAN.replaceAll("(?m)^(?=.)", margin),
-          "x.yaml:1:1: every line has a prefix from copying");
-    }
-  }
-
-  @Test
-  void aMistakeIsFoundWhereItStands() {
-    String wrong = "\ufeff```yaml\r\n" + CLEAN.replace("latency: 1ms", "latancy: 1ms") + "```";
-
-    assertThatThrownBy(() -> meaning(wrong.replace("\n", "\r\n")))
-        .isInstanceOf(BadFile.class)
-        .hasMessageContaining("unknown key \"latancy\" in a link");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "fabric: small | fabric: “small” | 2:1: U+201C LEFT DOUBLE QUOTATION MARK",
+        "fabric: small | fabric：small | 2:1: U+FF1A FULLWIDTH COLON",
+        "'  members' | '\u00a0 members' | 15:1: U+00A0 NO-BREAK SPACE",
+        "members | mem\u200bbers | 15:1: U+200B ZERO WIDTH SPACE",
+        "- between | – between | 9:1: U+2013 EN DASH",
+        "'  members' | '\tmembers' | TAB",
+        "fabric: small | ```yaml | found character '`'",
+        "'members: ' | 'members = ' | 15:3: found",
+        "latency: 80us | latency:80us | not YAML",
+      })
+  void whatWasPastedOrMistypedIsRefusedWithItsCause(String clean, String typed, String cause) {
+    assertRefused(CLEAN.replace(clean, typed), cause);
   }
 
   @Test
@@ -171,9 +145,10 @@ class OrdinaryFilesTest {
   void faultsToo() {
     Fabric fabric = FabricFile.parse(new TextFile("x.yaml", CLEAN));
     String clean = "faults:\n  - {at: 90s, crash: S1, for: 1h}\n";
-    String typed = "```\nfaults:\n\t- {at: 1m30s, crash: S1, for: 60 Minutes}\n```";
+    String typed = "faults:\r\n - {at: 1m30s, crash: S1, for: 60 Minutes}";
 
-    assertThat(FaultFile.parse(new TextFile("y.yaml", typed), fabric))
+    assertThat(
+            FaultFile.parse(TextFile.of("y.yaml", typed.getBytes(StandardCharsets.UTF_16)), fabric))
         .isEqualTo(FaultFile.parse(new TextFile("y.yaml", clean), fabric));
   }
 

@@ -2,7 +2,6 @@ package io.quorate.base.file;
 
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.text.TextBytes;
-import io.quorate.base.text.UnsupportedCompression;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -41,14 +40,14 @@ public record TextFile(String name, String text) {
       String problem = Files.isDirectory(path) ? "is a directory" : "is not a regular file";
       throw BadFile.whole(name, problem, "name a YAML file");
     }
-    return read(path, TextBytes.Invalid.WINDOWS_1252);
+    return readAny(path);
   }
 
-  /** Reads a file of any kind. */
-  static TextFile read(Path path, TextBytes.Invalid invalid) {
+  /** As {@link #read}, but the file may also be a pipe. */
+  public static TextFile readAny(Path path) {
     String name = path.toString();
     try (InputStream in = Files.newInputStream(path)) {
-      return decode(name, in.readNBytes(BYTES_MAX + 1), invalid);
+      return of(name, in.readNBytes(BYTES_MAX + 1));
     } catch (NoSuchFileException e) {
       throw BadFile.whole(name, FileErrors.of(path, e), "check the path");
     } catch (IOException e) {
@@ -57,20 +56,16 @@ public record TextFile(String name, String text) {
   }
 
   /**
-   * Decodes the bytes, detecting compression and character encoding.
+   * Decodes the bytes, which are UTF-8 unless they have a byte-order mark.
    *
-   * @throws BadFile if they exceed {@link #BYTES_MAX} before or after decompression, or the
-   *     compression format is unsupported
+   * @throws BadFile if they exceed {@link #BYTES_MAX} before or after decompression, or are no such
+   *     text
    */
   public static TextFile of(String name, byte[] bytes) {
-    return decode(name, bytes, TextBytes.Invalid.WINDOWS_1252);
-  }
-
-  private static TextFile decode(String name, byte[] bytes, TextBytes.Invalid invalid) {
     if (bytes.length > BYTES_MAX) {
       throw tooLarge(name);
     }
-    try (Reader reader = TextBytes.reader(new ByteArrayInputStream(bytes), invalid)) {
+    try (Reader reader = TextBytes.reader(new ByteArrayInputStream(bytes))) {
       StringBuilder text = new StringBuilder(bytes.length);
       char[] chunk = new char[CHUNK_CHARS];
       for (int got = reader.read(chunk); got >= 0; got = reader.read(chunk)) {
@@ -79,15 +74,14 @@ public record TextFile(String name, String text) {
         }
       }
       return new TextFile(name, text.toString());
-    } catch (UnsupportedCompression e) {
-      throw BadFile.whole(
-          name, String.valueOf(e.getMessage()), "only plain text and gzip are supported");
+    } catch (TextBytes.NotText e) {
+      throw BadFile.at(name, (int) e.line, 1, "is not UTF-8", TextBytes.NotText.REMEDY);
     } catch (IOException e) {
       throw unreadable(name, String.valueOf(e.getMessage()));
     }
   }
 
-  /** Opens a file of any size, detecting compression and character encoding. */
+  /** Opens a file of any size. */
   public static BufferedReader lines(Path path) throws IOException {
     InputStream in = Files.newInputStream(path);
     try {

@@ -1,6 +1,10 @@
 package io.quorate.base.file;
 
+import io.quorate.base.text.Lookalikes;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -23,6 +27,8 @@ public final class YamlFile {
   /** Limits the composer's recursion. */
   private static final int DEPTH_MAX = 16;
 
+  private static final Pattern COMMENT = Pattern.compile("(^|\\s)#.*");
+
   private YamlFile() {}
 
   /**
@@ -30,13 +36,34 @@ public final class YamlFile {
    *
    * @throws BadFile if it is empty, not YAML, nested too deeply, or has more than one document
    */
-  public static Entry parse(TextFile given) {
-    return new Entry(compose(given, PasteCleanup.clean(given)));
+  public static Entry parse(TextFile file) {
+    refuseLookalikes(file, line -> line);
+    return new Entry(compose(file));
   }
 
-  /** Parses a repaired text, whose lines have the same numbers as those of the given file. */
-  static Node compose(TextFile given, String text) {
-    TextFile file = new TextFile(given.name(), text);
+  /**
+   * Parses a configuration of trunks or nodes. Its values name paths, and may have any character.
+   * Its tags are ignored, and its lists may be longer than {@link Entry#SIZE_MAX}.
+   *
+   * @throws BadFile as {@link #parse} does
+   */
+  public static Entry parseConfiguration(TextFile file) {
+    refuseLookalikes(file, line -> line.split(": ", 2)[0]);
+    return Entry.lenient(compose(file));
+  }
+
+  /** {@code part} gives what must be plain of a line. Comments may have any character. */
+  private static void refuseLookalikes(TextFile file, UnaryOperator<String> part) {
+    List<String> lines = file.text().lines().toList();
+    for (int at = 0; at < lines.size(); at++) {
+      String found = Lookalikes.in(part.apply(COMMENT.matcher(lines.get(at)).replaceFirst("")));
+      if (found != null) {
+        throw BadFile.at(file.name(), at + 1, 1, found, "type the line again");
+      }
+    }
+  }
+
+  private static Node compose(TextFile file) {
     LoadSettings settings =
         LoadSettings.builder()
             .setLabel(file.name())
@@ -49,10 +76,10 @@ public final class YamlFile {
     try {
       checkDepth(file, settings);
       return new Compose(settings)
-          .composeString(text)
+          .composeString(file.text())
           .orElseThrow(() -> BadFile.whole(file.name(), "is empty", "start from an example"));
     } catch (MarkedYamlEngineException e) {
-      throw syntax(given, file, e);
+      throw syntax(file, e);
     } catch (ReaderException e) {
       throw badCharacter(file, e);
     } catch (YamlEngineException | IllegalArgumentException e) {
@@ -81,18 +108,10 @@ public final class YamlFile {
     }
   }
 
-  private static BadFile syntax(TextFile given, TextFile file, MarkedYamlEngineException e) {
+  private static BadFile syntax(TextFile file, MarkedYamlEngineException e) {
     Mark mark = e.getProblemMark().or(e::getContextMark).orElse(null);
     int line = mark == null ? 0 : mark.getLine() + 1;
     int column = mark == null ? 0 : mark.getColumn() + 1;
-    boolean amongKeys = String.valueOf(e.getContext()).contains("block mapping");
-    BadFile cause = SyntaxCause.mixedIndentation(given, line);
-    if (cause == null) {
-      cause = SyntaxCause.of(file, line, column, amongKeys);
-    }
-    if (cause != null) {
-      return cause;
-    }
     String context =
         e.getContext() == null || e.getContext().isEmpty() ? "" : e.getContext() + ", ";
     String what = "not YAML: " + context + (e.getProblem() == null ? "" : e.getProblem());

@@ -1,78 +1,94 @@
 package io.quorate.base.text;
 
-import java.io.BufferedInputStream;
+import static java.util.Objects.requireNonNullElse;
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
 import java.io.Reader;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
-import java.util.Map;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
+import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.io.input.BOMInputStream;
 
-/** Detects the compression and encoding of a text. */
-public final class TextBytes {
-  private static final int MARK_BYTES = 4;
-  private static final String GZIP = "1f8b";
+/**
+ * Reads bytes as text: UTF-8, or what their byte-order mark says. Each line end becomes a line
+ * feed.
+ */
+public final class TextBytes extends Reader {
+  private static final byte[] GZIP = {0x1f, (byte) 0x8b};
 
-  private static final Map<String, String> COMPRESSED =
-      Map.of("504b0304", "zip", "425a68", "bzip2", "fd377a58", "xz", "28b52ffd", "zstd");
+  /** Stands for bytes that are no character. No text has it, since Unicode reserves it. */
+  private static final char UNDECODED = '\uFFFF';
 
-  /** How bytes that are not valid UTF-8 are read. */
-  public enum Invalid {
-    WINDOWS_1252,
-    /** As U+FFFD. */
-    REPLACED
+  private final Reader decoded;
+  private long line = 1;
+  private boolean isAfterReturn;
+
+  private TextBytes(Reader decoded) {
+    this.decoded = decoded;
   }
 
-  private TextBytes() {}
-
-  /**
-   * Decodes plain or gzipped UTF-8, UTF-16 or UTF-32. Invalid UTF-8 bytes are read as windows-1252.
-   * Drops a byte-order mark and converts all line ends to line feeds.
-   *
-   * @throws UnsupportedCompression for compression formats other than gzip
-   */
+  /** The bytes may be gzipped. Reading fails at the first line that is no such text. */
   public static Reader reader(InputStream bytes) throws IOException {
-    return reader(bytes, Invalid.WINDOWS_1252);
+    PushbackInputStream in = new PushbackInputStream(bytes, GZIP.length);
+    byte[] first = in.readNBytes(GZIP.length);
+    in.unread(first);
+    BOMInputStream text =
+        BOMInputStream.builder()
+            .setInputStream(Arrays.equals(first, GZIP) ? new GZIPInputStream(in) : in)
+            .setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)
+            .get();
+    CharsetDecoder decoder =
+        Charset.forName(requireNonNullElse(text.getBOMCharsetName(), "UTF-8"))
+            .newDecoder()
+            .onMalformedInput(CodingErrorAction.REPLACE)
+            .replaceWith(String.valueOf(UNDECODED));
+    return new TextBytes(new InputStreamReader(text, decoder));
   }
 
-  /** Like {@link #reader(InputStream)}, with a choice for invalid bytes. */
-  public static Reader reader(InputStream bytes, Invalid invalid) throws IOException {
-    BufferedInputStream buffered = new BufferedInputStream(bytes);
-    String mark = mark(buffered);
-    if (mark.startsWith(GZIP)) {
-      return reader(new GZIPInputStream(buffered), invalid);
-    }
-    for (Map.Entry<String, String> each : COMPRESSED.entrySet()) {
-      if (mark.startsWith(each.getKey())) {
-        throw new UnsupportedCompression(each.getValue());
+  @Override
+  public int read(char[] target, int offset, int length) throws IOException {
+    int got = decoded.read(target, offset, length);
+    int to = offset;
+    for (int from = offset; from < offset + got; from++) {
+      char c = target[from];
+      if (c == UNDECODED || (c == 0 && line == 1)) {
+        throw new NotText(line);
       }
+      if (c != '\n' || !isAfterReturn) {
+        target[to++] = c == '\r' ? '\n' : c;
+        line += c == '\r' || c == '\n' ? 1 : 0;
+      }
+      isAfterReturn = c == '\r';
     }
-    return new LenientReader(buffered, charset(mark), invalid);
+    return got <= 0 ? got : to > offset ? to - offset : read(target, offset, length);
   }
 
-  private static String mark(BufferedInputStream bytes) throws IOException {
-    bytes.mark(MARK_BYTES);
-    byte[] first = bytes.readNBytes(MARK_BYTES);
-    bytes.reset();
-    return HexFormat.of().formatHex(first);
+  @Override
+  public void close() throws IOException {
+    decoded.close();
   }
 
-  /** Detects the encoding by byte-order mark or zero bytes, as in YAML 1.2.2, section 5.2. */
-  private static Charset charset(String mark) {
-    if (mark.matches("0000....")) {
-      return Charset.forName("UTF-32BE");
+  /** The message says what is wrong with the line. */
+  public static final class NotText extends IOException {
+    private static final long serialVersionUID = 1;
+
+    public static final String REMEDY = "unpack the file, or save it as UTF-8";
+
+    public final long line;
+
+    private NotText(long line) {
+      super("line " + line + " is not UTF-8");
+      this.line = line;
     }
-    if (mark.startsWith("fffe0000") || mark.matches("(?!00)..000000")) {
-      return Charset.forName("UTF-32LE");
-    }
-    if (mark.startsWith("feff") || mark.matches("00(?!00)...*")) {
-      return StandardCharsets.UTF_16BE;
-    }
-    if (mark.startsWith("fffe") || mark.matches("(?!00)..00.*")) {
-      return StandardCharsets.UTF_16LE;
-    }
-    return StandardCharsets.UTF_8;
   }
 }

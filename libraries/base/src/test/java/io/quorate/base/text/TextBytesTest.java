@@ -33,40 +33,23 @@ class TextBytesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-  void anyUnicodeEncodingWithItsMarkAndWithout(String name) throws IOException {
+  void anyUnicodeEncodingWithItsMark(String name) throws IOException {
     Charset charset = Charset.forName(name);
 
-    assertThat(read(TEXT.getBytes(charset))).isEqualTo(TEXT);
     assertThat(read(("\uFEFF" + TEXT).getBytes(charset))).isEqualTo(TEXT);
   }
 
-  @Test
-  void windowsWesternCodePage() throws IOException {
-    String text = "# R\u00e9seau \u201cd\u2019essai\u201d, 5 \u20ac, \u0160\n".repeat(9_001);
+  @ParameterizedTest
+  @ValueSource(strings = {"\u00e9\n", "\u00c3"})
+  void bytesThatAreNoCharacterAreRefusedWithTheirLine(String last) {
+    byte[] bytes = ("ab\r\n".repeat(9_000) + last).getBytes(StandardCharsets.ISO_8859_1);
 
-    assertThat(read(text.getBytes(Charset.forName("windows-1252")))).isEqualTo(text);
+    assertThatThrownBy(() -> read(bytes)).hasMessage("line 9001 is not UTF-8");
   }
 
   @Test
-  void oneStrayByteLeavesTheOthersAlone() throws IOException {
-    byte[] bytes = "\u00e9 ? \u4f60".getBytes(StandardCharsets.UTF_8);
-    bytes[3] = (byte) 0xe9;
-
-    assertThat(read(bytes)).isEqualTo("\u00e9 \u00e9 \u4f60");
-  }
-
-  @Test
-  void aTextThatEndsWithinACharacter() throws IOException {
-    assertThat(read(new byte[] {'a', (byte) 0xc3})).isEqualTo("a\u00c3");
-  }
-
-  @Test
-  void differentBytesOfAnotherCodePageStayDifferent() throws IOException {
-    StringBuilder seen = new StringBuilder();
-    for (int code = 0x80; code < 0x100; code++) {
-      seen.append(read(new byte[] {(byte) code}));
-    }
-    assertThat(seen.chars().distinct().count()).isEqualTo(128);
+  void aReplacementCharacterIsText() throws IOException {
+    assertThat(read("\ufffd".getBytes(StandardCharsets.UTF_8))).isEqualTo("\ufffd");
   }
 
   @ParameterizedTest
@@ -82,7 +65,7 @@ class TextBytesTest {
   void whatGzipPacked() throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
-      gzip.write(TEXT.getBytes(StandardCharsets.UTF_16LE));
+      gzip.write(TEXT.getBytes(StandardCharsets.UTF_16));
     }
     assertThat(read(packed.toByteArray())).isEqualTo(TEXT);
   }
@@ -90,8 +73,7 @@ class TextBytesTest {
   @Test
   void whatIsPackedOtherwiseIsTold() {
     assertThatThrownBy(() -> read(new byte[] {'P', 'K', 3, 4, 0}))
-        .isInstanceOf(UnsupportedCompression.class)
-        .hasMessage("is compressed with zip; decompress it first");
+        .hasMessage("line 1 is not UTF-8");
   }
 
   @Test

@@ -172,7 +172,7 @@ class TimelineTest {
     Files.writeString(file, "{\"time\":1,\"kind\":\"note\",\"node\":7}");
     assertRefused(file, "node is not a string");
     Files.write(file, new byte[] {(byte) 0xe9, 'h'});
-    assertRefused(file, ":1:1: bad JSON");
+    assertRefused(file, "line 1 is not UTF-8");
   }
 
   private static void assertRefused(Path file, String message) {

@@ -57,7 +57,7 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
     }
 
     public static Addresses parse(String text) {
-      String[] ends = text.strip().split("\\s*(?:[-–,]|\\.\\.|to)\\s*|\\s+", 2);
+      String[] ends = text.strip().split("\\s*(?:[-,]|\\.\\.|to)\\s*|\\s+", 2);
       String last = ends[ends.length - 1];
       String shared = last.contains(".") ? "" : ends[0].substring(0, ends[0].lastIndexOf('.') + 1);
       return new Addresses(Ip.parse(ends[0]), Ip.parse(shared + last));

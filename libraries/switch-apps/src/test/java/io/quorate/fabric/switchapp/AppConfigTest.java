@@ -81,7 +81,6 @@ final class AppConfigTest {
       errors-per-second | Errors_Per_Second
       server: 10.0.1.1/24 | server: 10.0.1.1/255.255.255.0
       100-10 | 100 - 10
-      100-10 | 100–10
       100-10 | 100..10
       100-10 | 100 to 10
       100-10.0.1.102 | 100-102

@@ -1,10 +1,10 @@
 package io.quorate.trunk.config;
 
 import io.quorate.base.file.BadFile;
-import io.quorate.base.file.ConfigFile;
 import io.quorate.base.file.Entry;
 import io.quorate.base.file.Nearest;
 import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import io.quorate.base.text.Printable;
 import io.quorate.base.unit.SizeUnits;
 import io.quorate.base.unit.TimeUnits;
@@ -43,12 +43,12 @@ public final class ConfigValue {
 
   /** Reads a file of at most 1 MiB, in UTF-8, UTF-16 or UTF-32. */
   public static ConfigValue read(Path file) {
-    return new ConfigValue(translated(() -> ConfigFile.parse(ConfigFile.read(file))));
+    return new ConfigValue(translated(() -> YamlFile.parseConfiguration(TextFile.readAny(file))));
   }
 
   /** Parses text as if it were the content of the named file. */
   public static ConfigValue parse(String name, String text) {
-    return new ConfigValue(translated(() -> ConfigFile.parse(new TextFile(name, text))));
+    return new ConfigValue(translated(() -> YamlFile.parseConfiguration(new TextFile(name, text))));
   }
 
   /** Checks that this mapping has no other keys, and returns it. */

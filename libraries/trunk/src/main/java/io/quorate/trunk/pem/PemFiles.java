@@ -1,7 +1,7 @@
 package io.quorate.trunk.pem;
 
 import io.quorate.base.file.BadFile;
-import io.quorate.base.file.ConfigFile;
+import io.quorate.base.file.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -144,7 +144,7 @@ public final class PemFiles {
 
   private static String text(Path file) {
     try {
-      return ConfigFile.read(file).text();
+      return TextFile.readAny(file).text();
     } catch (BadFile e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

@@ -1,7 +1,7 @@
 package io.quorate.trunk.udp;
 
 import io.quorate.base.file.BadFile;
-import io.quorate.base.file.ConfigFile;
+import io.quorate.base.file.TextFile;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;
 import java.io.UncheckedIOException;
@@ -47,7 +47,7 @@ public final class ConfigReloader {
    */
   private String readOr(String otherwise) {
     try {
-      return Files.isRegularFile(file) ? ConfigFile.read(file).text() : otherwise;
+      return Files.isRegularFile(file) ? TextFile.readAny(file).text() : otherwise;
     } catch (BadFile e) {
       return otherwise;
     }

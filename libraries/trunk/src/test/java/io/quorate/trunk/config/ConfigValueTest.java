@@ -65,14 +65,8 @@ final class ConfigValueTest {
   @ValueSource(strings = {"/srv/a\u2013b", "/srv/\u2018a\u2019", "/srv/\uff21\u3001\ufb01\u00ad"})
   void noCharacterOfAValueIsReplaced(String path) {
     assertThat(value(path).text()).isEqualTo(path);
-    assertThat(ConfigValue.parse("a.yaml", "a:\n\tb: " + path).get("a").get("b").text())
+    assertThat(ConfigValue.parse("a.yaml", "a:\n  b: " + path).get("a").get("b").text())
         .isEqualTo(path);
-  }
-
-  @Test
-  void layoutIsRepairedOnlyIfTheTextIsNotYaml() {
-    assertThat(value("|\n  a\n  \tb\n  ```\n").text()).isEqualTo("a\n\tb\n```\n");
-    assertThat(ConfigValue.parse("a.yaml", "```yaml\nid: 1\n```").get("id").text()).isEqualTo("1");
   }
 
   @Test
@@ -96,15 +90,12 @@ final class ConfigValueTest {
   }
 
   @Test
-  void invalidBytesAreRefusedOnlyInValues(@TempDir Path folder) throws IOException {
-    String bytes = "# \u0081\n\u00ef\u00bb\u00bfkey: tea\nother: caf\u00e9\n";
-    Path file = Files.writeString(folder.resolve("a.yaml"), bytes, StandardCharsets.ISO_8859_1);
-    ConfigValue root = ConfigValue.read(file);
+  void invalidBytesAreRefusedWithTheirLine(@TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("a.yaml"), "key: tea\nother: caf\u00e9\n", StandardCharsets.ISO_8859_1);
 
-    assertThat(root.get("key").text()).isEqualTo("tea");
-    assertThatThrownBy(root.get("other")::text)
-        .hasMessageContaining(":3:8: the value is not valid UTF-8");
-    assertThatThrownBy(root.get("other")::path).hasMessageContaining("save the file as UTF-8");
+    assertThatThrownBy(() -> ConfigValue.read(file)).hasMessageContaining(":2:1: is not UTF-8");
   }
 
   @ParameterizedTest
@@ -117,13 +108,6 @@ final class ConfigValueTest {
     assertThatThrownBy(value::path).hasMessageContaining("are not expanded");
     Path existing = Files.createDirectories(folder.resolve(path));
     assertThat(value.path()).isEqualTo(existing);
-  }
-
-  @Test
-  void utf32MayBeginWithAnyCharacter(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("a.yaml"), "\u540d: 1", StandardCharsets.UTF_32BE);
-
-    assertThat(ConfigValue.read(file).map()).containsOnlyKeys("\u540d");
   }
 
   @Tag("real")

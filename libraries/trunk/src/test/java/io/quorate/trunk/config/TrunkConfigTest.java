@@ -113,7 +113,7 @@ final class TrunkConfigTest {
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
   void encodingsAndLineEndsDoNotMatter(String charset, @TempDir Path directory) throws IOException {
-    for (String text : List.of(FILE, "\ufeff" + FILE.replace("\n", " \r\n\r\n"))) {
+    for (String text : List.of("\ufeff" + FILE, "\ufeff" + FILE.replace("\n", " \r\n\r\n"))) {
       assertThat(
               TrunkConfig.read(
                   Files.writeString(directory.resolve("a.yaml"), text, Charset.forName(charset))))
