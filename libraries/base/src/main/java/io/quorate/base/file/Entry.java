@@ -42,7 +42,7 @@ public final class Entry {
     this.isLenient = isLenient;
   }
 
-  /** An entry of a {@link ConfigFile}. */
+  /** An entry of {@link YamlFile#parseConfiguration}. */
   static Entry lenient(Node node) {
     return new Entry(node, true);
   }

@@ -4,7 +4,7 @@
  * files build on this package, which knows none of their schemas. A module that parses YAML
  * declares {@code snakeyaml-engine} itself.
  *
- * <p>Offered to programs, except for {@code AddressWords}, {@code ConfigFile}, {@code Nearest},
+ * <p>Offered to programs, except for {@code AddressWords}, {@code Nearest},
  * {@code ProgramLine} and {@code YamlFile}.
  */
 @NullMarked
