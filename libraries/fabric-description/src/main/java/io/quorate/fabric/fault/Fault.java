@@ -1,7 +1,5 @@
 package io.quorate.fabric.fault;
 
-import io.quorate.base.file.Entry;
-import io.quorate.base.file.Fields;
 import io.quorate.base.file.TextFile;
 import io.quorate.base.file.Units;
 import io.quorate.base.file.YamlFile;
@@ -134,12 +132,6 @@ public sealed interface Fault {
 
   /** The simulator adds random delays of its own to the whole run; see {@link Disturbances}. */
   record Disturb() implements AtOnce {
-    static Fault read(FaultNames names, Entry entry) {
-      if (!entry.word(ALL).equals(ALL)) {
-        throw entry.bad("a run is disturbed as a whole", "write disturb: all");
-      }
-      return new Disturb();
-    }
 
     @Override
     public String settings() {
@@ -154,9 +146,6 @@ public sealed interface Fault {
 
   /** The link loses carrier; both ends see the port go down. */
   record LinkDown(String link) implements OfLink {
-    static Fault read(FaultNames names, Entry entry) {
-      return new LinkDown(names.linkName(entry));
-    }
 
     @Override
     public String settings() {
@@ -184,15 +173,6 @@ public sealed interface Fault {
       to = List.copyOf(to);
     }
 
-    static Fault read(FaultNames names, Entry entry) {
-      return new PartitionReader(names).read(entry);
-    }
-
-    /** Isolates a node from all other switches; a switch keeps its own hosts. */
-    static Fault readIsolation(FaultNames names, Entry entry) {
-      return new PartitionReader(names).readIsolation(entry);
-    }
-
     @Override
     public String settings() {
       return "{from: %s, to: %s%s}".formatted(from, to, oneWay ? ", one-way: yes" : "");
@@ -215,22 +195,12 @@ public sealed interface Fault {
     public Loss {
       checkProbability(probability);
     }
-
-    static Fault read(FaultNames names, Entry entry) {
-      Fields fields = entry.fields("loss", List.of("link", "probability"));
-      return new Loss(names.link(fields), FaultNames.probability(fields));
-    }
   }
 
   /** Frames on the link arrive twice with this probability. */
   record Duplication(String link, double probability) implements OfFrames {
     public Duplication {
       checkProbability(probability);
-    }
-
-    static Fault read(FaultNames names, Entry entry) {
-      Fields fields = entry.fields("duplication", List.of("link", "probability"));
-      return new Duplication(names.link(fields), FaultNames.probability(fields));
     }
   }
 
@@ -244,12 +214,6 @@ public sealed interface Fault {
       if (holdNs < 1) {
         throw new IllegalArgumentException("hold below 1 ns: " + holdNs);
       }
-    }
-
-    static Fault read(FaultNames names, Entry entry) {
-      Fields fields = entry.fields("reordering", List.of("link", "probability", "hold"));
-      long holdNs = FaultNames.timeNs(fields.need("hold", "hold: 2ms"));
-      return new Reordering(names.link(fields), FaultNames.probability(fields), holdNs);
     }
 
     @Override
@@ -292,18 +256,6 @@ public sealed interface Fault {
       }
     }
 
-    static Fault read(FaultNames names, Entry entry) {
-      Fields fields = entry.fields("delay", List.of("link", "extra", "one-way"));
-      String link = names.link(fields);
-      long extraNs = FaultNames.timeNs(fields.need("extra", "extra: 5ms"));
-      Entry oneWay = fields.get("one-way");
-      if (oneWay == null || !oneWay.yesOrNo()) {
-        return new Delay(link, extraNs);
-      }
-      List<String> ends = names.endsAsWritten(fields);
-      return new OneWayDelay(link, ends.getFirst(), ends.getLast(), extraNs);
-    }
-
     @Override
     public String settings() {
       return "{link: %s, extra: %s}".formatted(link, Units.time(extraNs));
@@ -326,11 +278,6 @@ public sealed interface Fault {
   record Corruption(String link, double probability) implements OfFrames {
     public Corruption {
       checkProbability(probability);
-    }
-
-    static Fault read(FaultNames names, Entry entry) {
-      Fields fields = entry.fields("corruption", List.of("link", "probability"));
-      return new Corruption(names.link(fields), FaultNames.probability(fields));
     }
   }
 
@@ -403,10 +350,6 @@ public sealed interface Fault {
 
   /** Asks the current leader to transfer the leadership to this member. */
   record HandOver(String to) implements Fault, AtOnce {
-    static Fault read(FaultNames names, Entry entry) {
-      Entry to = entry.fields("a hand-over", List.of("to")).need("to", "to: S2");
-      return new HandOver(names.memberName(to));
-    }
 
     @Override
     public String settings() {
@@ -429,12 +372,6 @@ public sealed interface Fault {
       if (!(rate >= LEAST && rate <= MOST)) {
         throw new IllegalArgumentException("a clock that runs " + rate + " times as fast");
       }
-    }
-
-    static Fault read(FaultNames names, Entry entry) {
-      Fields fields = entry.fields("a clock's rate", List.of("on", "rate"));
-      double rate = Units.factor(fields.need("rate", "rate: 1.3"), LEAST, MOST);
-      return new ClockRate(names.replicaPlace(fields.need("on", "on: S1")), rate);
     }
 
     @Override
@@ -461,15 +398,6 @@ public sealed interface Fault {
       if (ticks == 0 || Math.abs(ticks) > TICKS_MOST) {
         throw new IllegalArgumentException("a clock that jumps by " + ticks);
       }
-    }
-
-    static Fault read(FaultNames names, Entry entry) {
-      Fields fields = entry.fields("a clock's jump", List.of("on", "ahead", "back"));
-      String way = fields.exactlyOne(List.of("ahead", "back"), "ahead: 20 ticks");
-      Entry given = fields.need(way, "ahead: 20 ticks");
-      int ticks = (int) Units.count(given, "ticks", 1, TICKS_MOST);
-      String node = names.replicaPlace(fields.need("on", "on: S1"));
-      return new ClockJump(node, way.equals("ahead") ? ticks : -ticks);
     }
 
     @Override
@@ -519,15 +447,6 @@ public sealed interface Fault {
    */
   record DataPlaneDown() implements Fault {
 
-    /** One process forwards the frames of all switches, so they cannot fail separately. */
-    static Fault read(FaultNames names, Entry entry) {
-      if (!entry.word("the word " + ALL).equals(ALL)) {
-        throw entry.bad(
-            "all switches share one data plane process", "write data-plane-down: " + ALL);
-      }
-      return new DataPlaneDown();
-    }
-
     @Override
     public String settings() {
       return ALL;
@@ -547,16 +466,6 @@ public sealed interface Fault {
 
   /** Every message between the switch and the controller takes {@code extraNs} longer. */
   record ControllerDelay(String node, long extraNs) implements OfSwitch {
-    static Fault read(FaultNames names, Entry entry) {
-      if (names.fabric().pipeline() == null) {
-        throw entry.bad(
-            "this fabric has no \"pipeline\", so it has no controller channel to delay",
-            "write controller-cut");
-      }
-      Fields fields = entry.fields("a controller delay", List.of("on", "extra"));
-      long extraNs = FaultNames.timeNs(fields.need("extra", "extra: 50ms"));
-      return new ControllerDelay(names.switchName(fields.need("on", "on: S1")), extraNs);
-    }
 
     @Override
     public String settings() {
@@ -579,12 +488,6 @@ public sealed interface Fault {
       }
     }
 
-    static Fault read(FaultNames names, Entry entry) {
-      Fields fields = entry.fields("a slow disk", List.of("on", "times"));
-      int times = (int) Units.count(fields.need("times", "times: 100"), "times", 2, TIMES_MOST);
-      return new SlowDisk(names.diskOf(fields.need("on", "on: S1")), times);
-    }
-
     @Override
     public String settings() {
       return "{on: %s, times: %s}".formatted(node, times);
@@ -602,9 +505,6 @@ public sealed interface Fault {
    * @param group id of the Paxos group
    */
   record Reconfigure(int group, Change change) implements Fault, AtOnce {
-    static Fault read(FaultNames names, Entry entry) {
-      return new ChangeReader(names).read(entry);
-    }
 
     @Override
     public String settings() {
@@ -619,9 +519,6 @@ public sealed interface Fault {
 
   /** A plain network gets a changed description: other apps, switches, hosts or links. */
   record Reload(Fabric fabric) implements Fault, AtOnce {
-    static Fault read(FaultNames names, Entry entry) {
-      return new Reload(ReloadReader.read(entry, names.fabric()));
-    }
 
     /** The whole description, so that a run can be replayed without the file. */
     @Override
