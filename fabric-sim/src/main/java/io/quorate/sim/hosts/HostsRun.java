@@ -27,10 +27,8 @@ import io.quorate.sim.SimulatedServer;
 import io.quorate.sim.invariant.RightAnswers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +38,6 @@ public final class HostsRun {
 
   /** Further findings are only counted. */
   private static final int FINDINGS_MAX = 10;
-
-  private static final int MISSES_MAX = 10;
 
   /** A slow server takes one to three times this long for a datagram. */
   private static final long DATAGRAM_NS = 100_000;
@@ -62,6 +58,7 @@ public final class HostsRun {
   private final Predicate<String> isLearner;
   private final EqualAnswers equalAnswers;
   private final HostAgreement agreement;
+  private final ExcusedHosts excused;
 
   /** Null unless the servers run under the log's clock. */
   public final @Nullable ClockedHosts clocked;
@@ -72,8 +69,6 @@ public final class HostsRun {
   private final List<Observer> observers = new ArrayList<>();
   private final List<ServedPort> servers = new ArrayList<>();
   private final List<HostEvent> events = new ArrayList<>();
-
-  private final Map<String, Integer> missesInARow = new TreeMap<>();
 
   /** {@code isLearner} tells by a switch's name whether the newest configuration has it learn. */
   public HostsRun(
@@ -90,6 +85,7 @@ public final class HostsRun {
     this.report = report;
     this.saves = new SaveWatch(context, servers, report);
     this.refusals = new RefusedWrites(context, serviceFabric);
+    this.excused = new ExcusedHosts(context, this::breaksConditions);
     this.equalAnswers = new EqualAnswers(report);
     Service service = serviceFabric.service();
     boolean hasHosts = service.delivery() == Service.Delivery.PACKETS;
@@ -217,10 +213,8 @@ public final class HostsRun {
 
   public void noted(HostEvent event) {
     events.add(event);
-    if (event.kind() == HostEvent.Kind.MISSED) {
-      missesInARow.merge(event.host(), 1, Integer::sum);
-    } else if (event.kind() == HostEvent.Kind.BACK) {
-      missesInARow.remove(event.host());
+    excused.noted(event);
+    if (event.kind() == HostEvent.Kind.BACK) {
       ofHosts.replays.cameBack(event.host(), status(serverOf(event.host())).packets());
     }
   }
@@ -258,32 +252,9 @@ public final class HostsRun {
     return status(server).state() == HostStatus.State.GIVEN_UP;
   }
 
-  /**
-   * Returns the hosts that must be serving clients again by the end of the run. A host is exempt if
-   * it cannot be expected to recover: the log lacks requests that the host needs, a server was
-   * nondeterministic, or the host's replies to replayed requests cannot be verified.
-   */
+  /** The hosts that must be serving clients again by the end of the run. */
   private Stream<ServedPort> awaited() {
-    return served().filter(each -> !isOut(each));
-  }
-
-  private boolean isOut(ServedPort server) {
-    return (mayBeGivenUp() && isGivenUp(server))
-        || isOutrun(server)
-        || (breaksConditions() && isKeptOut(server))
-        || isKeptOutInDoubt(server);
-  }
-
-  /** True if servers have differed, and a short log has left this host behind at each new start. */
-  private boolean isOutrun(ServedPort server) {
-    return habits.contains(ServerHabit.SHORT_LOG)
-        && breaksConditions()
-        && missesInARow.getOrDefault(server.host().name(), 0) >= MISSES_MAX;
-  }
-
-  private boolean mayBeGivenUp() {
-    return (habits.contains(ServerHabit.UNSAVED) && !habits.contains(ServerHabit.ON_DISK))
-        || breaksConditions();
+    return served().filter(each -> !excused.has(status(each)));
   }
 
   /** True once some server may have given another reply than the others. */
@@ -291,22 +262,6 @@ public final class HostsRun {
     return ofHosts.hasDeviated()
         || refusals.hasRefused()
         || (clocked != null && clocked.hasStrayed());
-  }
-
-  /**
-   * True if a switch may be unable to verify the replies of a restarted server's log replay. This
-   * happens if replies have no request ids, and vary in number, timing or content.
-   */
-  private boolean mayLeaveDoubt() {
-    return clocked == null
-        && context.application() == Protocol.KEY_VALUE
-        && Stream.of(
-                ServerHabit.QUIET,
-                ServerHabit.LATE,
-                ServerHabit.GREETING,
-                ServerHabit.TRAILER,
-                ServerHabit.RANDOM)
-            .anyMatch(habits::contains);
   }
 
   /**
@@ -322,19 +277,9 @@ public final class HostsRun {
    */
   public long doubtNs() {
     long failures = count(HostEvent.Kind.UNPROVEN) + count(HostEvent.Kind.IN_DOUBT);
-    return (mayLeaveDoubt() || ofHosts.replays.hasSpoiled()) && failures > 0
+    return (excused.mayLeaveDoubt || ofHosts.replays.hasSpoiled()) && failures > 0
         ? DOUBT_PATIENCES * ServiceHosts.patienceNs(serviceFabric.group())
         : 0;
-  }
-
-  private boolean isKeptOutInDoubt(ServedPort server) {
-    return mayLeaveDoubt()
-        && isKeptOut(server)
-        && status(server).reason().contains("--deterministic");
-  }
-
-  private boolean isKeptOut(ServedPort server) {
-    return status(server).state() == HostStatus.State.KEPT_OUT;
   }
 
   /** How many hosts must send a reply under the newest configuration. */
@@ -346,7 +291,7 @@ public final class HostsRun {
   /** True if the hosts cannot answer any more: too few have the state, at switches that learn. */
   public boolean areLost() {
     boolean areTooFew =
-        (mayBeGivenUp() || served().anyMatch(this::isKeptOutInDoubt))
+        (excused.mayBeGivenUp() || served().map(this::status).anyMatch(excused::isKeptOutInDoubt))
             && awaited().count() < needed();
     // A fabric on disks must never lose its data.
     boolean areAllGone =
