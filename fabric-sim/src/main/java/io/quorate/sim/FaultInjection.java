@@ -1,6 +1,5 @@
 package io.quorate.sim;
 
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
@@ -9,11 +8,9 @@ import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.fault.TimedMoment;
-import io.quorate.fabric.link.Impairment;
 import io.quorate.fabric.time.EventTarget;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,9 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries a fault schedule out: makes each fault act on links, switches and hosts at its time and
- * undoes it when it ends. Faults that overlap on the same link or switch compose; the end of one
- * never undoes another.
+ * Begins and ends the faults of a schedule at their times. {@link FaultEffects} has their effects.
  */
 public final class FaultInjection implements EventTarget {
 
@@ -60,13 +55,10 @@ public final class FaultInjection implements EventTarget {
   private static final long END = 1;
   private static final long ROLE_POLL_NS = 1_000_000;
   private static final long ROLE_OFFSET_NS = 1_000;
-  private static final Impairment BLOCK = new Impairment.Block();
 
   private final Simulator simulator;
-  private final Consumer<Fault.Reconfigure> operator;
+  private final FaultEffects effects;
   private final FaultWatcher watcher;
-  private final Map<String, Cable> cables = new LinkedHashMap<>();
-  private final Map<String, SwitchCondition> switches = new LinkedHashMap<>();
   private final List<Entry> entries = new ArrayList<>();
   private final Moments moments;
   private final List<Fault> begun = new ArrayList<>();
@@ -82,11 +74,6 @@ public final class FaultInjection implements EventTarget {
    * in a network without Paxos.
    */
   private @Nullable RoleResolver roles;
-
-  private Consumer<Fabric> reloader =
-      changed -> {
-        throw new IllegalArgumentException(changed.name() + " cannot be reloaded in this run");
-      };
 
   /** For a fabric without reconfigurations. */
   public FaultInjection(
@@ -119,11 +106,9 @@ public final class FaultInjection implements EventTarget {
       Consumer<Fault.Reconfigure> operator,
       FaultWatcher watcher) {
     this.simulator = simulator;
-    this.operator = operator;
+    this.effects = new FaultEffects(cables, switches, operator);
     this.watcher = watcher;
     this.moments = new Moments(simulator::nowNs, this::reached);
-    cables.forEach(cable -> this.cables.put(cable.link().name(), cable));
-    switches.forEach((name, faults) -> this.switches.put(name, new SwitchCondition(faults)));
   }
 
   /** Enables faults that target a role such as {@code leader}. Call before {@link #schedule}. */
@@ -138,7 +123,7 @@ public final class FaultInjection implements EventTarget {
    * @param reload changes the fabric
    */
   public void onReload(SimulatedFabric fabric, Consumer<TopologyChange> reload) {
-    reloader =
+    effects.reloader =
         changed -> {
           TopologyChange change = TopologyChange.between(fabric.description(), changed);
           List<Entry> active = entries.stream().filter(e -> e.stage == Stage.ACTIVE).toList();
@@ -147,15 +132,10 @@ public final class FaultInjection implements EventTarget {
               .forEach(this::end);
           List<Fault> ofAll =
               active.stream().map(e -> e.timed.fault()).filter(FaultInjection::isOfAll).toList();
-          ofAll.forEach(fault -> apply(fault, false));
+          ofAll.forEach(fault -> effects.apply(fault, false));
           reload.accept(change);
-          cables.clear();
-          fabric.cables().forEach(cable -> cables.put(cable.link().name(), cable));
-          switches.keySet().retainAll(fabric.switches().keySet());
-          fabric
-              .switches()
-              .forEach((name, node) -> switches.putIfAbsent(name, new SwitchCondition(node)));
-          ofAll.forEach(fault -> apply(fault, true));
+          effects.replace(fabric.cables(), fabric.switches());
+          ofAll.forEach(fault -> effects.apply(fault, true));
         };
   }
 
@@ -185,7 +165,7 @@ public final class FaultInjection implements EventTarget {
         .map(TimedFault::fault)
         .takeWhile(fault -> !(fault instanceof Fault.Reload))
         .filter(fault -> roles == null || !roles.hasRoles(fault))
-        .forEach(this::checkNames);
+        .forEach(effects::checkNames);
     for (TimedFault timed : Disturbances.others(schedule)) {
       Entry entry = new Entry(scheduled.size(), timed);
       scheduled.add(entry);
@@ -366,15 +346,14 @@ public final class FaultInjection implements EventTarget {
       entry.timed = entry.timed.with(resolved);
     }
     TimedFault timed = entry.timed;
-    if ((timed.fault() instanceof Fault.OfSwitch of && !switches.containsKey(of.node()))
-        || (timed.fault() instanceof Fault.OfLink on && !cables.containsKey(on.link()))) {
+    if (effects.lack(timed.fault())) {
       entry.stage = Stage.OVER;
       return;
     }
     begun.add(timed.fault());
     boolean isInstant = timed.fault().isInstant();
     entry.stage = isInstant ? Stage.OVER : Stage.ACTIVE;
-    apply(timed.fault(), true);
+    effects.apply(timed.fault(), true);
     watcher.began(timed);
     moments.begun(entry.written.fault(), timed.fault());
     long endNs = isInstant ? TimedFault.UNTIL_HEALED : endNs(timed);
@@ -398,140 +377,11 @@ public final class FaultInjection implements EventTarget {
 
   private void end(Entry entry) {
     entry.stage = Stage.OVER;
-    apply(entry.timed.fault(), false);
+    effects.apply(entry.timed.fault(), false);
     watcher.ended(entry.timed);
     moments.ended(entry.written.fault(), entry.timed.fault());
     if (roles != null) {
       roles.end(entry.place);
     }
-  }
-
-  /** Begins or ends a fault. An instant one only begins. */
-  private void apply(Fault fault, boolean on) {
-    switch (fault) {
-      case Fault.Crash(String node) -> condition(node).crash(on ? 1 : -1);
-      case Fault.Pause(String node) -> condition(node).pause(on ? 1 : -1);
-      case Fault.HostCrash(String host) -> server(host).crash(on);
-      case Fault.HostPause(String host) -> server(host).pause(on);
-      case Fault.HostReboot(String host) -> server(host).restart();
-      case Fault.Servers _, Fault.Disturb _ -> {} // The run was built so.
-      case Fault.LinkDown(String link) -> carrier(cable(link), !on);
-      case Fault.Partition partition -> partition(partition, on);
-      case Fault.Loss(String link, double p) -> impair(link, new Impairment.Loss(p), on);
-      case Fault.Duplication(String link, double p) ->
-          impair(link, new Impairment.Duplication(p), on);
-      case Fault.Reordering(String link, double p, long holdNs) ->
-          impair(link, new Impairment.Reordering(p, holdNs), on);
-      case Fault.Delay(String link, long extraNs) ->
-          impair(link, new Impairment.Delay(extraNs), on);
-      case Fault.OneWayDelay(String link, String sender, String _, long extraNs) ->
-          impair(laneFrom(sender, cable(link)), new Impairment.Delay(extraNs), on);
-      case Fault.Frames frames -> impair(frames.link(), new Impairment.Chosen(frames), on);
-      case Fault.Messages messages ->
-          members(messages).forEach(member -> condition(member).harmMessages(messages, on));
-      case Fault.Corruption(String link, double p) ->
-          impair(link, new Impairment.Corruption(p), on);
-      case Fault.ClockRate(String node, double rate) -> condition(node).drift(rate, on);
-      case Fault.DiskFull(String node) -> condition(node).fillDisk(on);
-      case Fault.SlowDisk(String node, int times) -> condition(node).slowDisk(times, on);
-      case Fault.LogLost(String node) -> condition(node).loseLog(on);
-      case Fault.DiskSetBack(String node) -> condition(node).setDiskBack(on);
-      case Fault.DiskForeign(String node) -> condition(node).mountForeignDisk(on);
-      case Fault.ControllerCut(String node) -> condition(node).cutController(on);
-      case Fault.ControllerDelay(String node, long extraNs) ->
-          condition(node).delayController(on ? extraNs : -extraNs);
-      case Fault.DataPlaneDown() -> switches.values().forEach(each -> each.dropDataPlane(on));
-      case Fault.FlowWipe(String node) -> condition(node).wipeFlows();
-      case Fault.ClockJump(String node, int ticks) -> condition(node).jump(ticks);
-      case Fault.Reboot(String node) -> condition(node).reboot();
-      case Fault.LogTorn(String node) -> condition(node).tearLog();
-      case Fault.DiskLost(String node) -> condition(node).loseDisk();
-      case Fault.HandOver(String to) -> switches.values().forEach(each -> each.handOver(to));
-      case Fault.Reconfigure requested -> operator.accept(requested);
-      case Fault.Reload(Fabric changed) -> reloader.accept(changed);
-    }
-  }
-
-  private static Stream<String> members(Fault.Messages fault) {
-    return Stream.concat(fault.between().from().stream(), fault.between().to().stream());
-  }
-
-  private static void carrier(Cable cable, boolean up) {
-    if (up) {
-      cable.bringUp();
-    } else {
-      cable.takeDown();
-    }
-  }
-
-  private void impair(String link, Impairment impairment, boolean on) {
-    impair(cable(link).forth(), impairment, on);
-    impair(cable(link).back(), impairment, on);
-  }
-
-  private static Lane laneFrom(String sender, Cable cable) {
-    return cable.forth().from().name().equals(sender) ? cable.forth() : cable.back();
-  }
-
-  private static void impair(Lane lane, Impairment impairment, boolean on) {
-    if (on) {
-      lane.impose(impairment);
-    } else {
-      lane.lift(impairment);
-    }
-  }
-
-  /** A link with an end on neither side is left alone. */
-  private void partition(Fault.Partition partition, boolean on) {
-    for (Cable cable : cables.values()) {
-      blockIfParted(cable.forth(), partition, on);
-      blockIfParted(cable.back(), partition, on);
-    }
-  }
-
-  private static void blockIfParted(Lane lane, Fault.Partition partition, boolean on) {
-    if (partition.cuts(lane.from().name(), lane.to().name())) {
-      impair(lane, BLOCK, on);
-    }
-  }
-
-  private void checkNames(Fault fault) {
-    switch (fault) {
-      case Fault.OfSwitch each -> condition(each.node());
-      case Fault.OfHost each -> server(each.host());
-      case Fault.OfLink each -> cable(each.link());
-      case Fault.HandOver(String to) -> condition(to);
-      case Fault.Messages messages -> members(messages).forEach(this::condition);
-      case Fault.Servers _, Fault.Disturb _ -> {}
-      // The operator of the group knows its members.
-      case Fault.Partition _, Fault.Reconfigure _, Fault.DataPlaneDown _, Fault.Reload _ -> {}
-    }
-  }
-
-  private Cable cable(String link) {
-    Cable cable = cables.get(link);
-    if (cable == null) {
-      throw new IllegalArgumentException("no link is named " + link);
-    }
-    return cable;
-  }
-
-  private ServedPort server(String name) {
-    return cables.values().stream()
-        .flatMap(cable -> Stream.of(cable.forth().from(), cable.forth().to()))
-        .map(
-            node ->
-                node instanceof HostNode host && host.name().equals(name) ? host.server() : null)
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("no service host is named " + name));
-  }
-
-  private SwitchCondition condition(String node) {
-    SwitchCondition condition = switches.get(node);
-    if (condition == null) {
-      throw new IllegalArgumentException("no switch is named " + node);
-    }
-    return condition;
   }
 }
