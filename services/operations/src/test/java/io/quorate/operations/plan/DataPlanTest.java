@@ -199,4 +199,68 @@ final class DataPlanTest {
     assertThat(outcome(DataPlan.beforeServers(held, false))).isEqualTo(Refusal.LOST_KEY);
     assertThat(outcome(DataPlan.beforeServers(held, true))).isEqualTo(Origin.REPLAY);
   }
+
+  @Test
+  void aSpareCopyGoesWithItsOriginal() {
+    SimulatedFolder folder =
+        SimulatedFolder.EMPTY.with(SPARES + "/kept/environment1.json", Content.FILE);
+
+    assertThat(DataPlan.keepSpares(folder.holdings(), _ -> false))
+        .containsExactly(new FileStep.Delete(SPARES + "/kept/environment1.json"));
+  }
+
+  @Test
+  void serversStartWithoutTheKeyOnlyIfNothingNeedsItOrItCanBeDerived() {
+    for (SimulatedFolder folder : subsets(KEY, IMAGE, RESTARTING)) {
+      Origin origin = hasAny(folder, RESTARTING) ? Origin.RESTART : Origin.REPLAY;
+      boolean isLost = hasAny(folder, IMAGE) && !hasAny(folder, KEY);
+
+      assertThat(outcome(DataPlan.beforeServers(folder.holdings(), true))).isEqualTo(origin);
+      assertThat(outcome(DataPlan.beforeServers(folder.holdings(), false)))
+          .isEqualTo(isLost ? Refusal.LOST_KEY : origin);
+    }
+  }
+
+  @Test
+  void aFabricInMemoryKeepsNoLastFiles() {
+    SimulatedFolder folder = SimulatedFolder.EMPTY.with(FILES, Content.FILE);
+
+    assertThat(DataPlan.newServer(folder.holdings(), "h1", 0, false))
+        .containsExactly(new FileStep.Delete(FILES));
+  }
+
+  @Test
+  void aWaivedProofRenamesNoFilesThatAreAbsent() {
+    assertThat(DataPlan.caughtUp(SimulatedFolder.EMPTY.holdings(), "h1", 0, false, 7)).isEmpty();
+  }
+
+  @Test
+  void aReplayIsNotPreferredToLastFilesWithoutAMark() {
+    SimulatedFolder folder =
+        SimulatedFolder.EMPTY
+            .with(Holdings.last("h1"), Content.FILE)
+            .with(Holdings.unproved("h1"), Content.FILE)
+            .withMark(FILES, new FolderMark(3, 0, -1, false));
+
+    assertThat(folder.with(FILES, Content.FILE).holdings().best("h1").orElseThrow().folder())
+        .isEqualTo(Holdings.last("h1"));
+  }
+
+  @Test
+  void aMarkWithoutItsFolderIsNoFolder() {
+    assertThat(
+            SimulatedFolder.EMPTY
+                .withMark(FILES, new FolderMark(3, 0, -1, false))
+                .holdings()
+                .best("h1"))
+        .isEmpty();
+  }
+
+  @Test
+  void aMarkKeepsItsDoubtOrTheLackOfIt() {
+    FolderMark mark = new FolderMark(3, 5, -1, false);
+
+    assertThat(FolderMark.parse(mark.text())).isEqualTo(mark);
+    assertThat(FolderMark.parse(mark.doubted().text())).isEqualTo(mark.doubted());
+  }
 }

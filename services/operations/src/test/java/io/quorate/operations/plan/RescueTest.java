@@ -117,4 +117,24 @@ final class RescueTest {
     assertThat(FolderMark.parse(stored).text()).isEqualTo(stored);
     assertThat(FolderMark.parse(stored.substring(0, 20))).isEqualTo(FolderMark.UNKNOWN);
   }
+
+  @Test
+  void foldersWithoutAStepAreNotComparedWithEachOther() {
+    assertThat(of(at("h1", 0), at("h2", 0), at("h3", 5)).peers()).isEmpty();
+  }
+
+  @Test
+  void aServerThatHasSavedAlreadyNeedsNoConfirmation() {
+    Rescue.Folder saved = new Rescue.Folder("h2", at("h2", 8).mark().saved(), true);
+
+    assertThat(of(at("h1", 7), saved).doubt()).isEmpty();
+  }
+
+  @Test
+  void aComparisonOfOtherHostsDoesNotRuleOutTheHostThatIsAhead() {
+    FolderVote vote = new FolderVote(List.of("h1", "h3"), Map.of(), Optional.empty());
+
+    assertThat(choice(of(at("h1", 7), at("h2", 8), at("h3", 7)).with(List.of(vote))))
+        .isEqualTo("h2");
+  }
 }
