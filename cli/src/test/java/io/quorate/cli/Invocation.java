@@ -61,7 +61,9 @@ record Invocation(int exitCode, String out, String err) {
               .redirectError(err.toFile())
               .start();
       int code = process.waitFor();
-      return new Invocation(code, Files.readString(out), Files.readString(err));
+      // Whether this line comes depends on the machine's speed, and on which test is first.
+      String slow = "quorate: still preparing the startup cache (once)\n";
+      return new Invocation(code, Files.readString(out), Files.readString(err).replace(slow, ""));
     } finally {
       Files.delete(out);
       Files.delete(err);

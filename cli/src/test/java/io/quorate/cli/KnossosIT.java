@@ -73,8 +73,6 @@ final class KnossosIT {
             "#!/bin/sh\nexec '%s' -o -Daether.offline.protocols=file -s '%s' -gs '%2$s' \"$@\"\n"
                 .formatted(maven, settings));
     Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwx------"));
-    // The first check may prepare a startup cache, and say so.
-    var _ = call(LAUNCHER, List.of(), "check", "cas-register-ok");
   }
 
   @Test
