@@ -53,7 +53,7 @@ final class UsedFabricIT {
   @Test
   void oneDatagramKeepsRunsAwayEvenIfNoSwitchAnswers() throws IOException {
     fabric.live(fabric.up());
-    try (DatagramSocket socket = TypedFabric.send(fabric.client(), "put stock 75")) {
+    try (DatagramSocket socket = TypedFabric.send(fabric.client(), "shop 1 put stock 75")) {
       socket.receive(new DatagramPacket(new byte[100], 100));
     }
     fabric.kill("switch-.*");

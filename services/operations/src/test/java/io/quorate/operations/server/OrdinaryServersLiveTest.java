@@ -75,11 +75,16 @@ final class OrdinaryServersLiveTest {
    * directory that outlasts it, as a server of {@code attach --own-servers} may have.
    */
   private TestFabric start(String habits) throws IOException {
-    String command =
-        "mkdir -p %s/$HOST_NAME; cd %1$s/$HOST_NAME && python3 %s %s"
-            .formatted(folder, SERVER, habits);
-    String writable = "mount --bind %1$s %1$s; mount -o remount,bind,rw %1$s; ".formatted(folder);
-    return startCommand(isDeterministic ? command : writable + command);
+    String enter =
+        isDeterministic
+            ? "mkdir -p %2$s; cp -r %1$s/$HOST_NAME/. %2$s 2>&-; cd %2$s"
+            : "mount --bind %1$s %1$s; mount -o remount,bind,rw %1$s; mkdir -p %1$s/$HOST_NAME; cd %1$s/$HOST_NAME";
+    return startCommand(
+        (enter + " && python3 %3$s %4$s").formatted(folder, inTmp(), SERVER, habits));
+  }
+
+  private Path inTmp() {
+    return Path.of("/tmp").resolve(folder.getFileName());
   }
 
   private TestFabric startCommand(String command) throws IOException {
@@ -102,16 +107,15 @@ final class OrdinaryServersLiveTest {
   }
 
   private DatagramSocket client(TestFabric of) {
-    sockets.add(
-        NetworkNamespace.callIn(of.live.hostNamespace("c1"), OrdinaryServersLiveTest::open));
+    sockets.add(NetworkNamespace.callIn(of.live.hostNamespace("c1"), () -> open("10.0.0.100")));
     return sockets.getLast();
   }
 
-  private static DatagramSocket open() {
+  private static DatagramSocket open(String address) {
     try {
       DatagramSocket socket = new DatagramSocket();
       socket.setSoTimeout(Patience.LIMIT_MS);
-      socket.connect(InetAddress.ofLiteral("10.0.0.100"), 7000);
+      socket.connect(InetAddress.ofLiteral(address), 7000);
       return socket;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -174,7 +178,11 @@ final class OrdinaryServersLiveTest {
     List.of("h1", "h2").forEach(host -> crash(fabric, host));
     Patience.until("two hosts are not kept out", () -> count(fabric, Kind.KEPT_OUT) == 2);
 
-    assertThat(ask(client, "get")).isEqualTo("1");
+    // One host is no majority, so only a client on that host gets an answer.
+    DatagramSocket local =
+        NetworkNamespace.callIn(fabric.live.hostNamespace("h3"), () -> open("127.0.0.1"));
+    sockets.add(local);
+    assertThat(ask(local, "get")).isEqualTo("1");
     assertThat(String.join("\n", fabric.processes.describe()))
         .contains(
             "h1 is kept out (answered request 1 of",
@@ -306,7 +314,7 @@ final class OrdinaryServersLiveTest {
     Patience.until("h2 is not back", () -> status(fabric, "h2").hasAll());
 
     assertThat(ask(client, "get")).isEqualTo("1");
-    assertThat(folder.resolve("h2")).doesNotExist();
+    assertThat(inTmp()).doesNotExist();
   }
 
   @Tag("long")

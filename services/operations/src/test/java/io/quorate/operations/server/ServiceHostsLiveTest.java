@@ -30,7 +30,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -351,8 +350,7 @@ final class ServiceHostsLiveTest {
       if (!isDeterministic) {
         assertThat(askDirectly(racks, "h1", "get saved")).contains("\n300\r");
       }
-      Stream.of("h2", "h3")
-          .forEach(each -> inject(racks, new ServerRequest.Faults(each, true, false)));
+      inject(racks, new ServerRequest.Faults("h2", true, false)); // The reply now needs h1.
       assertThat(writer.ask("get saved")).contains("\n300\r");
     }
   }

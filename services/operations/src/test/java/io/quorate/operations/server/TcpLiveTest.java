@@ -84,7 +84,8 @@ final class TcpLiveTest {
     LaunchOptions options =
         new LaunchOptions(PortKind.FFM, TestFabric.SEED, true)
             .withHosts(HostOptions.DEFAULT.withStreams())
-            .withServers("PATH=$PATH:/usr/sbin; " + files.resolve("serve"), "");
+            .withServers(
+                "export PATH=$PATH:/usr/sbin SHARED_SECRET=example; " + files.resolve("serve"), "");
     FaultSchedule faults = TestFabric.killed(killable);
     return new TestFabric(
         files.resolve("fabric.yaml").toString(), LinkMode.DIRECT, faults, options);
@@ -220,12 +221,11 @@ final class TcpLiveTest {
     try (TestFabric fabric = start("dns")) {
       String update =
           """
-          key=$(awk '/secret:/ {print $2}' %s)
+          key=$(printf example | base64)
           { echo server 10.0.0.100; echo zone example.test
-            seq -f 'update add long.example.test 60 TXT %%0200g' 20; echo send
+            seq -f 'update add long.example.test 60 TXT %0200g' 20; echo send
           } | nsupdate -v -y "hmac-sha256:example:$key"
-          """
-              .formatted(ROOT.resolve("examples/servers/dns/knot.conf"));
+          """;
       var _ = sh(fabric, "c1", update);
       assertThat(sh(fabric, "c2", "dig @10.0.0.100 long.example.test TXT"))
           .contains("Truncated, retrying in TCP mode", "ANSWER: 20");
