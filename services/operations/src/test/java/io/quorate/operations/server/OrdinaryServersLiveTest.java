@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fixture.OutsideTmp;
 import io.quorate.fixture.Patience;
 import io.quorate.hosts.driver.HostEvent.Kind;
@@ -180,7 +181,9 @@ final class OrdinaryServersLiveTest {
 
     // One host is no majority, so only a client on that host gets an answer.
     DatagramSocket local =
-        NetworkNamespace.callIn(fabric.live.hostNamespace("h3"), () -> open("127.0.0.1"));
+        NetworkNamespace.callIn(
+            fabric.live.hostNamespace("h3"),
+            () -> open(Ipv4Address.format(fabric.live.fabric().host("h3").ipv4())));
     sockets.add(local);
     assertThat(ask(local, "get")).isEqualTo("1");
     assertThat(String.join("\n", fabric.processes.describe()))
