@@ -238,7 +238,7 @@ class Floor(unittest.TestCase):
 
         site.start()
 
-        self.assertRegex(site.printed, "no host can answer.*live restart` starts the service")
+        self.assertRegex(site.printed, "too few hosts can answer.*live restart` starts the service")
         site.live("restart", "--accept-loss")
         server.await_ready()
         self.assertEqual(server.ask("select counts->'pens' from stock;"), "75")

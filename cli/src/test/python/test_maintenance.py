@@ -52,7 +52,7 @@ class Maintenance(unittest.TestCase):
         Client()("INCR", "n")
         fabric.live("stop")
         SETTINGS.unlink()
-        with self.assertRaisesRegex(AssertionError, "(?s)no new server starts.*no host can answer"):
+        with self.assertRaisesRegex(AssertionError, "(?s)no new server starts.*too few hosts can answer"):
             fabric.up("--data-in-files", "--criu", "none", server=WITH_SETTINGS)
 
         fabric.live("restart", "--cancel")
@@ -71,7 +71,7 @@ class Maintenance(unittest.TestCase):
         fabric.live("stop")
         fabric.run("ln", "-sf", "800", "/run/timeout")
 
-        with self.assertRaisesRegex(AssertionError, "no host can answer"):
+        with self.assertRaisesRegex(AssertionError, "too few hosts can answer"):
             fabric.up("--criu", "none", server=server)
 
         self.assertIn(f"last files: {DATA}/servers/h2.last", fabric.live("status"))

@@ -108,7 +108,7 @@ final class FatalRequestIT {
     fabric.awaitStatus("halted: .*twelve.*Skipping is turned off");
     fabric.live("stop");
 
-    assertThat(fabric.refused(up)).contains("warning: halted", "no host can answer");
+    assertThat(fabric.refused(up)).contains("warning: halted", "too few hosts can answer");
     assertThat(fabric.live("skip")).containsPattern("goes on without .*twelve");
     assertThat(ask("1")).isEqualTo("6");
 

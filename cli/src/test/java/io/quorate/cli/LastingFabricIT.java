@@ -197,7 +197,7 @@ final class LastingFabricIT {
       assertThat(fabric.refused(up)).contains("is full, but no data is lost");
       disk.makeRoom();
       disk.fill(8 << 20);
-      assertThat(fabric.refused(up)).contains("disk full", "no host can answer");
+      assertThat(fabric.refused(up)).contains("disk full", "too few hosts can answer");
       fabric.awaitStatus("disk full");
       disk.makeRoom();
       writers.assertNothingIsLost();

@@ -284,8 +284,7 @@ public final class HostsRun {
 
   /** How many hosts must send a reply under the newest configuration. */
   public int needed() {
-    int agree = serviceFabric.service().agree();
-    return agree == Service.MAJORITY ? (int) served().count() / 2 + 1 : agree;
+    return serviceFabric.service().needed((int) served().count());
   }
 
   /** True if the hosts cannot answer any more: too few have the state, at switches that learn. */

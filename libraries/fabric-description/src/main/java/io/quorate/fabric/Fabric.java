@@ -278,6 +278,17 @@ public record Fabric(
         && service().delivery() == Service.Delivery.PACKETS;
   }
 
+  /** How many hosts must send a reply of {@link #service}, before any change of its group. */
+  public int hostsNeeded() {
+    List<String> standby = group().roles().standby();
+    return service()
+        .needed(
+            (int)
+                hosts.stream()
+                    .filter(each -> serves(each) && !standby.contains(each.attachedTo()))
+                    .count());
+  }
+
   /** The same fabric where a group has another id. */
   public Fabric renumbered(int former, int next) {
     List<Tenant> renamed = new ArrayList<>(services());

@@ -16,12 +16,17 @@ import java.util.Locale;
 public record Service(
     int ipv4, long mac, int udpPort, Delivery delivery, int agree, Machine machine) {
 
-  /** The default of {@code agree}: a majority of the hosts of the request's view. */
+  /** The default of {@code agree}: a majority of the hosts whose switches belong to the group. */
   public static final int MAJORITY = 0;
 
   public Service {
     Checks.within("UDP port of a service", udpPort, 1, 65_535);
     Checks.within("replies that must agree", agree, MAJORITY, Nodes.HOSTS_MAX);
+  }
+
+  /** How many of so many hosts must send a reply. */
+  public int needed(int hosts) {
+    return agree == MAJORITY ? hosts / 2 + 1 : agree;
   }
 
   public enum Delivery {

@@ -1,6 +1,7 @@
 package io.quorate.ovs.launch;
 
 import io.quorate.base.unit.SizeUnits;
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.report.Line;
 import io.quorate.hosts.LogStatus;
 import io.quorate.hosts.supervision.HostStatus;
@@ -97,13 +98,13 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
   }
 
   /**
-   * True if the service can answer clients: some host is in step and no restart of the servers is
-   * under way, or the service runs inside the switches and needs no hosts.
+   * True if this service can answer clients: enough hosts are in step and no restart of the servers
+   * is under way, or the service runs inside the switches and needs no hosts.
    */
-  public boolean canAnswer() {
-    return hosts().findAny().isEmpty()
-        || (!isRestarting()
-            && hostsOfSoundMembers().anyMatch(each -> each.state() == HostStatus.State.IN_STEP));
+  public boolean canAnswer(Fabric service) {
+    long inStep =
+        hostsOfSoundMembers().filter(each -> each.state() == HostStatus.State.IN_STEP).count();
+    return hosts().findAny().isEmpty() || (!isRestarting() && inStep >= service.hostsNeeded());
   }
 
   /**

@@ -2,10 +2,13 @@ package io.quorate.ovs.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
 import io.quorate.hosts.LogStatus;
 import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.paxos.message.Message.Refusal;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,19 @@ final class PacketLogsTest {
     assertThat(here.areServersTheOnlyCopy()).isTrue();
     assertThat(here.hasCopyOutside(here)).isFalse();
     assertThat(all.hasCopyOutside(here)).isEqualTo(hasCopy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"IN_STEP, true", "KEPT_OUT, false", "CATCHING_UP, false"})
+  void oneHostOfThreeCannotAnswer(HostStatus.State second, boolean canAnswer) {
+    Fabric fabric =
+        FabricFile.read(
+            Path.of(System.getProperty("quorate.root"), "examples/servers/redis/fabric.yaml"));
+    PacketLogs logs =
+        new PacketLogs(
+            Map.of("S1", member(true, HostStatus.State.IN_STEP), "S2", member(true, second)));
+
+    assertThat(logs.canAnswer(fabric)).isEqualTo(canAnswer);
   }
 
   @Test

@@ -73,9 +73,7 @@ final class Tallies {
                 .mapToInt(each -> each.service().agree())
                 .findFirst()
                 .orElse(Service.MAJORITY);
-    return agree == Service.MAJORITY
-        ? "a majority of the hosts in step agree"
-        : agree + " of them agree";
+    return agree == Service.MAJORITY ? "a majority of all hosts agree" : agree + " of them agree";
   }
 
   private static String times(long count) {

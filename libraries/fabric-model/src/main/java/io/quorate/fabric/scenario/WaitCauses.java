@@ -298,7 +298,7 @@ public final class WaitCauses {
                             && quorum.canAnswer(host, client)
                             && quorum.isInQuorum(host.attachedTo()))
                 .count()
-            >= Math.max(1, fabric.service().agree());
+            >= fabric.hostsNeeded();
   }
 
   private boolean reachesAnyLeader(HealthyQuorum quorum, Host client) {

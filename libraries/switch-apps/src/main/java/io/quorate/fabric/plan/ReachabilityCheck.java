@@ -129,7 +129,7 @@ public final class ReachabilityCheck {
                       .stream();
                 })
             .toList();
-    return servers.size() - troubles.size() >= Math.max(1, serviceFabric.service().agree())
+    return troubles.isEmpty() || servers.size() - troubles.size() >= serviceFabric.hostsNeeded()
         ? Optional.empty()
         : Optional.of("too few service hosts can reply, because " + troubles.getFirst());
   }

@@ -1,5 +1,6 @@
 package io.quorate.operations.service;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.report.Line;
 import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.ovs.launch.PacketLogs;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Waits while the servers of a restarted fabric replay the packet log. The fabric keeps running
@@ -27,7 +29,7 @@ public final class ReplayWait {
 
   /**
    * Waits until all hosts have replayed the log. Returns false if a host or member is missing.
-   * Throws if no host can answer requests.
+   * Throws if too few hosts can answer requests.
    */
   public static boolean await(
       SwitchProcesses processes,
@@ -37,9 +39,12 @@ public final class ReplayWait {
     boolean areAllBack = awaitHosts(processes, options.start().timeout(), isUp, logger);
     List<PacketLogs> services = PacketLogs.ofAllServices(processes);
     services.forEach(each -> each.lostMembers().forEach(line -> logger.accept("warning: " + line)));
-    if (!services.stream().allMatch(each -> each.hasLeader() && each.canAnswer())) {
+    List<Fabric> fabrics = processes.fabric().perService();
+    if (!IntStream.range(0, services.size())
+        .allMatch(
+            at -> services.get(at).hasLeader() && services.get(at).canAnswer(fabrics.get(at)))) {
       throw new TopologyException(
-          "no host can answer; the fabric stays up with all its files, and `quorate live status` names the cause"
+          "too few hosts can answer; the fabric stays up with all its files, and `quorate live status` names the cause"
               + (options.ownFiles().holdData()
                   ? ". `quorate live restart` starts the service from the best host's files"
                   : "")

@@ -1,5 +1,6 @@
 package io.quorate.operations.service;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.hosts.supervision.RestartStatus;
@@ -61,7 +62,8 @@ public final class ServiceRescue {
     if (isDiskFull(logs)) {
       return List.of("remedy: `quorate live restart` shortens the log, and has room for that");
     }
-    return !logs.canAnswer() && isHopeless(logs)
+    Fabric fabric = switches.fabric();
+    return !logs.canAnswer(fabric) && isHopeless(logs, fabric.hostsNeeded())
         ? List.of("remedy: `quorate live restart` starts the service from the best host's files")
         : List.of();
   }
@@ -70,10 +72,10 @@ public final class ServiceRescue {
     return logs.members().values().stream().anyMatch(InstanceStatus::lacksRoom);
   }
 
-  private static boolean isHopeless(PacketLogs logs) {
+  private static boolean isHopeless(PacketLogs logs, int hostsNeeded) {
     return logs.failedStart().isPresent()
         || logs.halt().isPresent()
-        || logs.hostsOfSoundMembers().noneMatch(ServiceRescue::mayComeBack);
+        || logs.hostsOfSoundMembers().filter(ServiceRescue::mayComeBack).count() < hostsNeeded;
   }
 
   static boolean mayComeBack(HostStatus host) {
@@ -111,7 +113,7 @@ public final class ServiceRescue {
     } else if (logs.halt().isPresent()) {
       return logs.hosts().anyMatch(HostStatus::halted) ? Situation.HALTED : Situation.HALTING;
     }
-    return isHopeless(logs) ? Situation.HOPELESS : Situation.REPLAYING;
+    return isHopeless(logs, 1) ? Situation.HOPELESS : Situation.REPLAYING;
   }
 
   private boolean isInStep() {
@@ -268,7 +270,8 @@ public final class ServiceRescue {
     // Saved files cannot be compared, so a save would hide the doubt from the next command.
     Optional<String> doubt = best.hasServer() ? rescue.doubt() : halted.flatMap(FolderVote::doubt);
     doubt.filter(_ -> !best.hasServer()).ifPresent(logger);
-    if (host.isEmpty() || (doubt.isPresent() && !acceptsLoss)) {
+    boolean isDoubted = doubt.isPresent() || (best.hasServer() && best.mark().isDoubted());
+    if (host.isEmpty() || (isDoubted && !acceptsLoss)) {
       return rescue;
     }
     try {
