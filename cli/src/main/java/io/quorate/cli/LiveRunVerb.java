@@ -212,6 +212,9 @@ final class LiveRunVerb implements Callable<Integer>, Checkable {
       LaunchOptions launch = running ? LaunchOptions.of(LiveFabric.open(place)) : building.launch();
       scenario.requireServer(launch.server());
     }
+    if (!json) {
+      LiveBuildOptions.nameTooFewHosts(scenario.fabric(), console);
+    }
     Path wanted = place(scenario.fabric());
     if (!json && !LiveJoinVerb.machines(console, fabricName).all().isEmpty()) {
       console.complain(

@@ -121,6 +121,9 @@ class CheckedStatesTest {
     start(true);
     refusesUnseen("h1");
     rack.node("S1").act(isTrusted ? hosts -> hosts.trust("h1") : hosts -> hosts.resync("h1"));
+    assertThat(rack.events(Kind.UNCHECKED))
+        .as("a run says that it has needed trust")
+        .hasSize(isTrusted ? 1 : 0);
     rack.run(2_000);
     assertThat(rack.status("h1")).matches(HostStatus::checked);
 

@@ -10,7 +10,7 @@ import java.util.Objects;
  * @param behind the requests in the switch's log that the server has yet to receive or handle
  * @param reason why the host's replies are ignored, in one line; empty if they are used
  * @param revision the version of deterministic mode that the switch's log uses; 0 if the log has
- *     none, or the switch does not say
+ *     none
  * @param halted true if the server waits before a fatal request, and has had all earlier ones
  * @param checked true if the server has shown the majority's reply to every request that it has
  *     read
@@ -21,14 +21,12 @@ public record HostStatus(
     long packets,
     long behind,
     String reason,
-    Integer revision,
-    Boolean halted,
+    int revision,
+    boolean halted,
     Boolean checked) {
 
   public HostStatus {
-    revision = Objects.requireNonNullElse(revision, 0); // Older processes lack the fields.
-    halted = Objects.requireNonNullElse(halted, false);
-    checked = Objects.requireNonNullElse(checked, true);
+    checked = Objects.requireNonNullElse(checked, false); // Release 0.8.0 does not say.
   }
 
   public HostStatus(String name, State state, long packets, long behind, String reason) {

@@ -380,6 +380,7 @@ public final class HostSupervisor extends HostPart {
 
   /** The operator's command: the host counts as it is, or as the log leaves it, without a proof. */
   public void trust() {
+    feed.note(Kind.UNCHECKED, "is accepted without a check, by `quorate live trust`");
     forgive();
     feed.demands.waive(!life.reason().isEmpty());
     feed.seat.audit.begin(log.end());
