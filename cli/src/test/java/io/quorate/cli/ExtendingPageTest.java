@@ -56,7 +56,7 @@ final class ExtendingPageTest {
     files.keySet().removeIf(each -> !each.endsWith("/Fault.java"));
 
     assertThat(complaints(sourcesWith(files)).toString())
-        .contains("FaultTable", "FaultInjection", "NodeScenarios", "SwitchFaultState");
+        .contains("FaultTable", "FaultEffects", "NodeScenarios", "SwitchFaultState");
   }
 
   private List<Path> sourcesWith(Map<String, List<String>> files) throws IOException {

@@ -12,7 +12,7 @@
  *   supervision            a host's life: when it counts, is restarted, or is kept out
  *   packetfeed | stepfeed  the two feeds: the clients' own packets, or numbered steps
  *   feed                   what both feeds share
- *   views                  which hosts vote, and whether a server agrees with what clients got
+ *   audit                  which hosts vote, and whether a server agrees with what clients got
  *   states | votes         saved states; the choice among the hosts' replies
  *   site                   the fabric as one switch sees it, and the notes between switches
  *   log                    the packet log, and the files with the digests of replies

@@ -70,7 +70,7 @@ public enum RunFile {
   }
 
   public Path in(Path runDirectory) {
-    // A machine may go back to release 0.5.0, which refuses entries that it does not know.
+    // A machine has these files in its agent's folder, where all releases have stored them.
     boolean isWithAgent = this == KEPT && Files.isDirectory(AGENT.in(runDirectory));
     return (isWithAgent ? AGENT.in(runDirectory) : runDirectory).resolve(fileName);
   }

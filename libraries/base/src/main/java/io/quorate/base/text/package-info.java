@@ -1,5 +1,5 @@
 /**
- * Decodes text as people save it, in any common encoding, and escapes it for terminals and logs. It
+ * Decodes text as UTF-8, or as its byte-order mark says, and escapes it for terminals and logs. It
  * knows no file format.
  *
  * <p>Internal: may change in any version.

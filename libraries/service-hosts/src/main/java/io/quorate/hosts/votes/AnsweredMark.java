@@ -16,7 +16,7 @@ public final class AnsweredMark {
   /** This bit marks a register that may have been set back. It is above every offset. */
   public static final long SET_BACK = 1L << (Long.SIZE - 2);
 
-  /** Members of release 0.5.0 never answer, so the edge gives up so long after a first vote. */
+  /** If no member answers, the edge gives up so long after a first vote. */
   private static final long WAIT_MAX_NS = 30_000 * Site.MS;
 
   private static final int ASKS_PER_PATIENCE = 2;
