@@ -5,9 +5,11 @@ import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.run.RequestList;
 import io.quorate.fabric.run.Scenario;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Removes listed requests and merges their clients. The other requests keep their times. */
 final class FewerRequests {
@@ -68,9 +70,30 @@ final class FewerRequests {
           clients(search.best()).stream()
               .anyMatch(to -> !to.equals(from) && moves(from::equals, to));
     }
+    List<String> left = clients(search.best());
+    if (left.size() == 2) {
+      var _ = left.stream().anyMatch(first -> moves(ledBy(first), _ -> true, first));
+    }
+  }
+
+  /**
+   * A request that waits for an earlier reply is sent later than the list says, so try another
+   * order.
+   */
+  private List<ListedRequest> ledBy(String client) {
+    List<ListedRequest> all = of(search.best());
+    List<ListedRequest> sorted = new ArrayList<>(all);
+    sorted.sort(Comparator.comparing(each -> !each.client().equals(client)));
+    return IntStream.range(0, all.size())
+        .mapToObj(at -> sorted.get(at).moved(sorted.get(at).client(), all.get(at).atNs()))
+        .toList();
   }
 
   private boolean moves(Predicate<String> from, String to) {
+    return moves(of(search.best()), from, to);
+  }
+
+  private boolean moves(List<ListedRequest> requests, Predicate<String> from, String to) {
     Application spoken = RequestList.spokenBy(search.best(), to);
     if (clients(search.best()).stream()
         .filter(from)
@@ -78,7 +101,7 @@ final class FewerRequests {
       return false;
     }
     List<ListedRequest> moved =
-        of(search.best()).stream()
+        requests.stream()
             .map(each -> from.test(each.client()) ? each.moved(to, each.atNs()) : each)
             .toList();
     Scenario merged = with(search.best(), moved);
