@@ -9,7 +9,6 @@ import io.quorate.hosts.log.Consents;
 import io.quorate.hosts.log.Rulings;
 import io.quorate.hosts.site.Stance;
 import io.quorate.hosts.step.Bundle;
-import io.quorate.hosts.step.Revision;
 import io.quorate.hosts.step.Step;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -161,6 +160,24 @@ final class FatalRequestsTest {
   }
 
   @Test
+  void aRulingWhoseCopyIsGoneIsFoundInTheLog() {
+    rack.logBytes = 1 << 14;
+    rack.upkeep = Upkeep.DEFAULT.on(Upkeep.Storage.DISK);
+    start();
+    sendBad();
+    for (int more = 0; more < 100; more++) {
+      rack.send("time");
+    }
+    rack.run(1_000);
+    rack.node("S3").files.delete(Rulings.PREFIX + "0".repeat(16));
+    rack.node("S3").startAfterPowerCut();
+    rack.run(6_000);
+
+    rack.assertAllInStep();
+    assertThat(rack.node("S3").log().skipped()).isOne();
+  }
+
+  @Test
   void aRequestThatOneHostHasAnsweredIsNotEvenSkippedOnCommand() {
     start();
     rack.server("h3").endsAt = _ -> false;
@@ -224,7 +241,6 @@ final class FatalRequestsTest {
     assertThat(rack.events(Kind.FATAL)).anyMatch(text -> text.contains("worse"));
     assertThat(rack.events(Kind.SKIPPED)).isEmpty();
   }
-
 
   @Test
   void theLogOfAHaltedServiceDoesNotOverflow() {

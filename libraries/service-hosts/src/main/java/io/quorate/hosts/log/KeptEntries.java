@@ -28,7 +28,7 @@ final class KeptEntries {
     addAll(log, isDamaged ? 0 : log.synced());
   }
 
-  private void addAll(PacketLog log, long from) {
+  void addAll(PacketLog log, long from) {
     log.scan(
         from,
         (offset, entry) -> {

@@ -219,7 +219,7 @@ public final class OrderedPackets {
       return false;
     }
     output.count(Count.ENTRY_REPAIRED);
-    rulings.copies.add(offset, entry);
+    rulings.repaired(offset, entry);
     if (wasRecent && !hasRecentDamage()) {
       recent = new RecentRequests(log, setup);
     }

@@ -14,6 +14,7 @@ public final class Rulings {
   public static final String PREFIX = "rulings1-";
 
   final KeptEntries copies;
+  private final PacketLog log;
   private final TreeMap<Long, Ruling> byStep = new TreeMap<>();
   private final ArrayDeque<Ruling> news = new ArrayDeque<>();
 
@@ -23,7 +24,11 @@ public final class Rulings {
   /** The last step that any ruling covers. */
   private long last;
 
+  /** All rulings are known that the intact entries from this offset on have. */
+  private long searchedFrom = Long.MAX_VALUE;
+
   Rulings(HostFiles files, PacketLog log) {
+    this.log = log;
     this.copies = new KeptEntries(files, PREFIX, log, (_, entry) -> add(entry) ? entry : null);
     news.clear();
   }
@@ -37,6 +42,23 @@ public final class Rulings {
     reach = Math.max(reach, ruling.copiesUpTo() - ruling.step());
     last = Math.max(last, ruling.copiesUpTo());
     return news.add(ruling);
+  }
+
+  /**
+   * Call when a server fails at the step with this offset. A bad disk may have taken the copy of
+   * its ruling without a trace, so this reads the log itself.
+   */
+  public void searchFrom(long offset) {
+    if (offset < searchedFrom) {
+      searchedFrom = offset;
+      copies.addAll(log, offset);
+    }
+  }
+
+  /** The damage has hidden the entries behind this one too. */
+  void repaired(long offset, LogEntry entry) {
+    copies.add(offset, entry);
+    searchedFrom = Long.MAX_VALUE;
   }
 
   /** Null if the log has no ruling on the step. */

@@ -96,6 +96,7 @@ public final class FatalSteps {
       roundNs = site.nowNs() + site.patienceNs / 2;
       List<HostSupervisor> fed =
           local.stream().filter(each -> isServing && !each.isStranded(reports.finished())).toList();
+      local.forEach(this::searchRuling);
       tellOthers(fed);
       fed.forEach(this::endHang);
       proposeRuling(fed);
@@ -113,6 +114,13 @@ public final class FatalSteps {
   }
 
   // ---------------------------------------------------------------- before a ruling
+
+  private void searchRuling(HostSupervisor host) {
+    Request step = host.fatalSearch.fatal() == null ? host.hangsAt() : host.fatalSearch.fatal();
+    if (step != null) {
+      rulings.searchFrom(step.offset());
+    }
+  }
 
   private void tellOthers(List<HostSupervisor> fed) {
     long fatal = fed.stream().mapToLong(each -> each.fatalSearch.fatalStep()).max().orElse(0);
