@@ -4,8 +4,8 @@
  * files build on this package, which knows none of their schemas. A module that parses YAML
  * declares {@code snakeyaml-engine} itself.
  *
- * <p>Offered to programs, except for {@code AddressWords}, {@code Nearest},
- * {@code ProgramLine} and {@code YamlFile}.
+ * <p>Offered to programs, except for {@code AddressWords}, {@code Nearest}, {@code ProgramLine} and
+ * {@code YamlFile}.
  */
 @NullMarked
 package io.quorate.base.file;
