@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Operations are numbered from 0 by invocation and stored in primitive columns; {@link
  * Operation} and {@link Event} objects are created on demand. Equal calls are stored once.
  */
+@SuppressWarnings("InvalidBlockTag") // Javadoc has had @hidden since Java 9; Error Prone lacks it.
 public final class History {
 
   /** The return position of an operation that never returned. */

@@ -1,6 +1,5 @@
 package io.quorate.hosts.supervision;
 
-import io.quorate.hosts.log.PacketLog;
 import io.quorate.hosts.site.Note.Trouble;
 import io.quorate.hosts.site.Site;
 import io.quorate.hosts.site.Stance;
@@ -18,7 +17,6 @@ public final class FatalStepReports {
   private static final int FRESH_PATIENCES = 5;
 
   private final Site site;
-  private final PacketLog log;
 
   /** By node, the latest note and when it came. */
   private final @Nullable Trouble[] notes;
@@ -28,9 +26,8 @@ public final class FatalStepReports {
   /** Until then some member is known to have a failing host. */
   private long openUntilNs = Long.MIN_VALUE;
 
-  FatalStepReports(Site site, PacketLog log) {
+  FatalStepReports(Site site) {
     this.site = site;
-    this.log = log;
     this.notes = new Trouble[site.members + 1];
     this.heardNs = new long[site.members + 1];
   }

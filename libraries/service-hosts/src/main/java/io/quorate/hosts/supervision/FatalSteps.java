@@ -81,7 +81,7 @@ public final class FatalSteps {
     this.finished = finished;
     this.digests = digests;
     this.local = local;
-    this.reports = new FatalStepReports(site, log);
+    this.reports = new FatalStepReports(site);
   }
 
   /** Call before the hosts are fed. Returns when to call again. */

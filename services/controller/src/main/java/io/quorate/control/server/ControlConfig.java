@@ -149,8 +149,7 @@ public final class ControlConfig {
   public static ControlConfig read(Path file) {
     ConfigValue root = ConfigValue.read(file).allowKeys(KEYS);
     Plugins plugins = new Plugins(root.find("jars"));
-    ControlConfig config =
-        withStore(root, plugins).withListen(USUAL_ADDRESS).withUsualSwitchPorts();
+    ControlConfig config = withStore(root).withListen(USUAL_ADDRESS).withUsualSwitchPorts();
     for (ControlModule module : plugins.load(ControlModule.class)) {
       config = config.withModule(module);
     }
@@ -161,7 +160,7 @@ public final class ControlConfig {
     return config;
   }
 
-  private static ControlConfig withStore(ConfigValue root, Plugins plugins) {
+  private static ControlConfig withStore(ConfigValue root) {
     Optional<ConfigValue> shared = root.find("store");
     if (shared.isPresent() == root.find("data").isPresent()) {
       throw root.error("give either data, for a store of its own, or store, for a shared one");
