@@ -85,6 +85,12 @@ class CheckedStatesTest {
     return Objects.requireNonNull(rack.node(member).log().restart());
   }
 
+  private List<String> archivesAt(String member) {
+    return rack.node(member).files.names().stream()
+        .filter(each -> each.startsWith("files"))
+        .toList();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void anUncheckedHostStillVotesButIsNotSaved(boolean isStepped) {
@@ -142,6 +148,22 @@ class CheckedStatesTest {
 
     assertThat(restartAt("S2").failure()).isEmpty();
     assertThat(rack.events(Kind.RENEWED)).hasSize(3);
+  }
+
+  @Test
+  void formerFilesStayUntilTheServerFromTheNewOnesHasCaughtUp() {
+    start(true);
+    restartAt("S1");
+    List<String> former = archivesAt("S3");
+    ping(3);
+    rack.stall("h3");
+    restartAt("S1");
+    ping(3);
+    assertThat(archivesAt("S3")).hasSize(2).containsAll(former);
+
+    rack.server("h3").stall(false);
+    rack.run(10_000);
+    assertThat(archivesAt("S3")).hasSize(1).doesNotContainAnyElementsOf(former);
   }
 
   @Test
