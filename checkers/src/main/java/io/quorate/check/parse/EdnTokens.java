@@ -61,7 +61,8 @@ final class EdnTokens {
       return knownValue[cell];
     }
     String text = new String(token, 0, size);
-    if (Lookalikes.in(text) instanceof String found) {
+    String found = Lookalikes.in(text);
+    if (found != null) {
       throw source.malformed(found + "; type the line again");
     }
     Object value = valueOf(text);
