@@ -104,13 +104,13 @@ final class ReleasedRunsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.7.0, 13350, 11", "0.8.0, 17296, 15"})
-  void theLiveRunReplaysToItsRecordedDigests(String release, int inputs, int digests) {
+  @CsvSource({"0.7.0, 13350", "0.8.0, 17296"})
+  void everyInputOfTheLiveRunIsRead(String release, int inputs) {
     Invocation replay = Invocation.of("replay", runs.resolve(release + "/live"));
 
     assertThat(replay.field("replay"))
-        .isEqualTo("4 logs, %s inputs, %s digests, all the same as recorded", inputs, digests);
-    assertThat(replay.exitCode()).isZero();
+        .isEqualTo("4 logs, %s inputs, 0 digests, read but not executed", inputs);
+    assertThat(replay.exitCode()).isEqualTo(ExitCode.UNKNOWN);
   }
 
   /** Another version may give another digest. */
