@@ -48,11 +48,13 @@ final class EdnHistory {
       case ')', ']', '}' ->
           throw source.malformed(
               "an unexpected " + (char) c + " where an event must be a map; is a bracket missing?");
-      default ->
-          throw source.malformed(
-              Lookalikes.in(Character.toString(c)) instanceof String found
-                  ? found + "; type the line again"
-                  : "an event must be a map such as {:process 0, :type :invoke, :f :read, :value nil}");
+      default -> {
+        String found = Lookalikes.in(Character.toString(c));
+        throw source.malformed(
+            found != null
+                ? found + "; type the line again"
+                : "an event must be a map such as {:process 0, :type :invoke, :f :read, :value nil}");
+      }
     }
   }
 

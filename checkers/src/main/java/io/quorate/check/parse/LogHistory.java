@@ -77,8 +77,8 @@ final class LogHistory {
 
   private void read(String line, long number) throws IOException {
     // With another kind of blank, an event would be skipped as any other line of the log.
-    if (Lookalikes.in(line.split("\"", 2)[0]) instanceof String found
-        && ANY_TYPE.matcher(line).find()) {
+    String found = Lookalikes.in(line.split("\"", 2)[0]);
+    if (found != null && ANY_TYPE.matcher(line).find()) {
       throw new MalformedHistory(sink.file(), number, found + "; type the line again");
     }
     Matcher type = TYPE.matcher(line);
