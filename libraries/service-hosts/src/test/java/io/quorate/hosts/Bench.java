@@ -196,6 +196,11 @@ public final class Bench implements HostOutput {
     append(packets.views.latest().proposal(1 << 1 | 1 << 2));
   }
 
+  /** Appends a view in which the first group votes again. */
+  public void logsFirstView() {
+    append(packets.views.latest().proposal(0));
+  }
+
   public void append(byte[] value) {
     packets.delivered(new Position(slot++, 0), true, value);
     var _ = packets.merge();

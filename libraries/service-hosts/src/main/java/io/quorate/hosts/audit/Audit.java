@@ -232,7 +232,7 @@ public final class Audit {
     number = request.number();
     boolean wasFound = found != null;
     found = null;
-    Tally tally = fetch.tally(offset, number, host, report -> report.hasRun(offset));
+    Tally tally = fetch.tally(views.at(offset), number, host, report -> report.hasRun(offset));
     ReplyDigest own = digests.of(number, host);
     ReplyDigest chosen = tally.chosen();
     Outcome outcome = tally.judge(own);

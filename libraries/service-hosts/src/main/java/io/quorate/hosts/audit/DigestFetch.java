@@ -82,14 +82,21 @@ public final class DigestFetch {
 
   /**
    * Returns the present time once a request's digests are here, and otherwise when to call again.
+   * Later views count too, because their hosts vote on the request's retries.
    *
    * @param insists true to wait one reply timeout for each member, and without limit for half of
-   *     the view's hosts. Every majority includes one of those hosts
+   *     each view's hosts. Every majority includes one of those hosts
    */
   public long knownNs(Request request, boolean insists) {
-    long number = request.number();
-    View view = packets.views.at(request.offset());
-    ask(number, packets.log.requests());
+    ask(request.number(), packets.log.requests());
+    long knownNs = site.nowNs();
+    for (View view : packets.views.from(request.offset())) {
+      knownNs = Math.max(knownNs, knownNs(request.number(), view, insists));
+    }
+    return knownNs;
+  }
+
+  private long knownNs(long number, View view, boolean insists) {
     long limitNs = insists ? site.patienceNs : Math.min(site.patienceNs, retryNs);
     boolean isAwaited = false;
     int heard = 0;
@@ -131,13 +138,12 @@ public final class DigestFetch {
   }
 
   /**
-   * The votes on the entry at this offset, which is the request with this number or a retry of it.
+   * The votes of a view on the request with this number, or on a retry of it.
    *
    * @param own the host that is judged, whose later votes cannot contradict it
    * @param isClosed tells by a host's report whether to wait for no reply of that host
    */
-  public Tally tally(long offset, long number, int own, Predicate<HostReport> isClosed) {
-    View view = packets.views.at(offset);
+  public Tally tally(View view, long number, int own, Predicate<HostReport> isClosed) {
     List<Witness> witnesses = new ArrayList<>(sources.length);
     for (int host = 0; host < sources.length; host++) {
       ReplyDigest reply = digests.of(number, host);

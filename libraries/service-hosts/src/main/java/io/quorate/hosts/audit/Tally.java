@@ -136,6 +136,11 @@ public final class Tally {
     return possible.stream().reduce(chosen, Tally::better);
   }
 
+  /** True if a recorded reply may have had a quorum. */
+  public boolean mayHaveAnswered() {
+    return !possible.isEmpty();
+  }
+
   /** True if clients may have got a reply, although no known record shows one. */
   public boolean isUnknown() {
     return mayBeUnrecorded && possible.isEmpty();

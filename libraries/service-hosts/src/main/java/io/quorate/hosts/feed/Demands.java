@@ -5,8 +5,11 @@ import io.quorate.hosts.audit.Seat;
 import io.quorate.hosts.audit.Tally;
 import io.quorate.hosts.log.ReplyDigest;
 import io.quorate.hosts.log.Request;
+import io.quorate.hosts.log.View;
+import io.quorate.hosts.log.Views;
 import io.quorate.hosts.site.ReplyDigests;
 import io.quorate.hosts.site.Site;
+import java.util.Objects;
 
 /** The replies that one host's replay must give, and how carefully the replay must go. */
 public final class Demands {
@@ -20,6 +23,7 @@ public final class Demands {
   private final Site site;
   private final int host;
   private final ReplyDigests digests;
+  private final Views views;
 
   /** When the members are asked again about a request on which hosts have differed. */
   private long againNs = Long.MIN_VALUE;
@@ -38,6 +42,7 @@ public final class Demands {
     this.site = seat.site;
     this.host = seat.host;
     this.digests = seat.digests;
+    this.views = seat.packets.views;
     this.fetch = new DigestFetch(site, seat.packets, digests);
   }
 
@@ -107,9 +112,18 @@ public final class Demands {
     return tally.isOpen() || tally.isUnknown();
   }
 
+  /** If the request's own view cannot have answered, a later view may have answered a retry. */
   private Tally tally(Request request) {
-    return fetch.tally(
-        request.offset(), request.number(), host, each -> each.done() > request.offset());
+    Tally own = null;
+    for (View view : views.from(request.offset())) {
+      Tally tally =
+          fetch.tally(view, request.number(), host, each -> each.done() > request.offset());
+      if (tally.mayHaveAnswered()) {
+        return tally;
+      }
+      own = own == null ? tally : own;
+    }
+    return Objects.requireNonNull(own);
   }
 
   /** False if the operator has waived the proof, for this host or for such requests. */

@@ -1,5 +1,6 @@
 package io.quorate.hosts.log;
 
+import java.util.Collection;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,11 @@ public final class Views {
 
   public View latest() {
     return latest;
+  }
+
+  /** The view of the entry at this offset, and then all later views. */
+  public Collection<View> from(long offset) {
+    return byFrom.tailMap(at(offset).from()).values();
   }
 
   public View at(long offset) {

@@ -39,8 +39,9 @@ final class DigestFetchTest {
   }
 
   private Tally.Outcome judge(ReplyDigest own) {
+    View view = member.packets.views.at(request.offset());
     return fetch
-        .tally(request.offset(), request.number(), 0, each -> each.done() > request.offset())
+        .tally(view, request.number(), 0, each -> each.done() > request.offset())
         .judge(own);
   }
 
@@ -185,7 +186,7 @@ final class DigestFetchTest {
 
     Tally tally =
         new DigestFetch(fixed.site, fixed.packets, fixed.digests)
-            .tally(late.offset(), late.number(), 0, _ -> false);
+            .tally(fixed.packets.views.latest(), late.number(), 0, _ -> false);
 
     assertThat(tally.judge(REFUSED)).isEqualTo(Tally.Outcome.DIFFERS);
   }

@@ -59,6 +59,20 @@ final class DemandsTest {
   }
 
   @Test
+  void aReplyThatOnlyALaterViewCanHaveGivenToARetryIsDemanded() {
+    member.logsViewWithoutHost2();
+    Request late = member.logs("put");
+    member.digests.put(late.number(), 1, digest("stored"));
+    member.digests.put(late.number(), 2, digest("stored"));
+    assertThat(isKnownAfterAnswersOf(0, 1, 2)).isTrue();
+    assertThat(demands.of(late).hasReply()).isFalse();
+
+    member.logsFirstView();
+
+    assertThat(demands.of(late).isSameReply(digest("stored"))).isTrue();
+  }
+
+  @Test
   void aWaivedReplayDoesNotWaitAtATie() {
     tie();
     demands.waive(true);
