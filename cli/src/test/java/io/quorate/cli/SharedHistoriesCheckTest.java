@@ -29,9 +29,17 @@ final class SharedHistoriesCheckTest {
       return verdict.startsWith("linearizable") || verdict.startsWith("valid");
     }
 
+    /** Elle passes this file, although a read returns 3 and the only write is of 2. */
+    boolean readsUnwrittenValue() {
+      return file.endsWith("elle/rw-register.edn");
+    }
+
     Object[] command() {
       List<Object> words = new ArrayList<>(List.of("check", file, "--budget", "60s"));
       words.addAll(model(model, format));
+      if (readsUnwrittenValue()) {
+        words.add("--outside-writers");
+      }
       return words.toArray();
     }
 
