@@ -97,19 +97,17 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- The compiler is started from the toolchain, also if Maven runs on JDK 25; build/mvn does otherwise. -->
-    <toolchain.jdk.mode>Never</toolchain.jdk.mode>
 
     <jspecify.version>1.0.1</jspecify.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <lets-plot.version>4.1.0</lets-plot.version>
     <kotlin.version>2.4.21</kotlin.version>
     <kotlin-logging.version>3.0.5</kotlin-logging.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <clojure.version>1.12.7</clojure.version>
+    <clojure.version>1.12.8</clojure.version>
     <knossos.version>0.3.15</knossos.version>
 
     <junit.version>5.14.5</junit.version>
@@ -124,7 +122,7 @@
     <zookeeper.version>3.10.0</zookeeper.version>
     <jetcd.version>0.8.7</jetcd.version>
     <gson.version>2.15.0</gson.version>
-    <lz4.version>1.16.0</lz4.version>
+    <lz4.version>1.17.1</lz4.version>
     <openflowj.version>3.6.605</openflowj.version>
     <guava.version>33.8.0-jre</guava.version>
     <micrometer.version>1.18.1</micrometer.version>
@@ -133,11 +131,11 @@
     <microraft.version>0.9</microraft.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
 
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <google-java-format.version>1.37.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <pitest.version>1.30.2</pitest.version>
+    <pitest.version>1.31.0</pitest.version>
     <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
 
     <!-- Tests are mostly over before the better compiler pays, and two JVMs share two processors. JaCoCo adds its own here. -->
@@ -219,7 +217,7 @@
         <version>${snakeyaml-engine.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -401,17 +399,17 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <!-- For build/outdated. It finds by itself what properties are for, but where plugins use them. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
-          <version>2.23.0</version>
+          <version>2.26.1</version>
           <configuration>
-            <!-- jqwik: see above. -->
+            <!-- jqwik: see above. Its version runs on the platform of JUnit 5. -->
             <excludeProperties>jqwik.version</excludeProperties>
-            <ignoredVersions>(?i).*[.-](alpha|beta|rc|cr|m|preview|ea)[.-]?\d*.*</ignoredVersions>
+            <ignoredVersions>(?i).*[.-](alpha|beta|rc|cr|m|preview|ea)[.-]?\d*.*,200\d{5}.*</ignoredVersions>
             <properties>
               <property>
                 <name>errorprone.version</name>
@@ -478,7 +476,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>@{argLine} -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
             <includes>
@@ -505,16 +503,23 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[25,)</version>
-              <discoverToolchains>true</discoverToolchains>
+              <rules>
+                <requireJavaVersion>
+                  <version>25</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -531,8 +536,6 @@
             <!-- The code that protoc generates falls through; in ours, Error Prone finds that. -->
             <arg>-Xlint:all,-processing,-serial,-this-escape,-classfile,-fallthrough</arg>
             <arg>-Werror</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -542,7 +545,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
       </plugin>
 
-      <!-- One formatter, google-java-format, run by the toolchain's JDK; a file that differs fails the build. -->
+      <!-- One formatter, google-java-format; a file that differs fails the build. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -607,7 +610,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <updatePomFile>true</updatePomFile>
@@ -669,7 +672,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>

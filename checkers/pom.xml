@@ -25,7 +25,7 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
     <!-- D3 gives the page its scales, gestures and graph layout. The jar (230 kB) has no classes: pages

@@ -41,7 +41,6 @@
   </dependencies>
 
   <build>
-    <!-- The defaults of Maven 3.8 are too old for Java 25 and JUnit 5. -->
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -53,7 +52,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- A short trial ends before Java's optimizing compiler pays. Remove this for trials of minutes. -->
           <argLine>-XX:TieredStopAtLevel=1</argLine>

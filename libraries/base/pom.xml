@@ -20,7 +20,7 @@
     </dependency>
     <!-- Optional, so that a module gets only the parser that it declares itself. -->
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
       <optional>true</optional>
     </dependency>

@@ -13,7 +13,7 @@
   <packaging>pom</packaging>
 
   <properties>
-    <clojure.version>1.12.7</clojure.version>
+    <clojure.version>1.12.8</clojure.version>
     <knossos.version>0.3.15</knossos.version>
   </properties>
 

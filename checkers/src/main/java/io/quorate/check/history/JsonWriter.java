@@ -1,10 +1,6 @@
 package io.quorate.check.history;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -12,10 +8,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Writes a history as JSON objects, one per line. */
 final class JsonWriter {
-  private static final JsonFactory FACTORY = new JsonFactory();
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder()
+          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+          .rootValueSeparator("\n")
+          .build();
 
   private final JsonGenerator json;
 
@@ -24,55 +29,51 @@ final class JsonWriter {
   }
 
   static void write(History history, Writer out) throws IOException {
-    JsonGenerator json = FACTORY.createGenerator(out);
-    json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-    json.setPrettyPrinter(new MinimalPrettyPrinter("\n"));
-    JsonWriter lines = new JsonWriter(json);
-    Declaration.forEachWritten(
-        history,
-        (event, further) -> lines.event((long) event.process(), event, further),
-        note -> lines.event(note.process(), note.asEvent(), Map.of()));
-    if (history.eventCount() > 0) {
-      json.writeRaw('\n');
+    try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), out)) {
+      JsonWriter lines = new JsonWriter(json);
+      Declaration.forEachWritten(
+          history,
+          (event, further) -> lines.event((long) event.process(), event, further),
+          note -> lines.event(note.process(), note.asEvent(), Map.of()));
+      if (history.eventCount() > 0) {
+        json.writeRaw('\n');
+      }
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     }
-    json.close();
   }
 
   private void event(Object process, Event event, Map<String, Object> further) {
-    try {
-      json.writeStartObject();
-      field("process", process);
-      json.writeStringField("type", event.type().word());
-      json.writeStringField("f", event.f());
-      if (event.key() != null) {
-        field("key", event.key());
-      }
-      field("value", event.value());
-      if (event.error() != null) {
-        field("error", event.error());
-      }
-      if (event.timeNs() != Event.NO_TIME) {
-        json.writeNumberField("time", event.timeNs());
-      }
-      json.writeNumberField("index", event.index());
-      if (event.position() != Event.NO_POSITION) {
-        json.writeNumberField("position", event.position());
-      }
-      for (Map.Entry<String, Object> each : further.entrySet()) {
-        field(each.getKey(), each.getValue());
-      }
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    json.writeStartObject();
+    field("process", process);
+    json.writeStringProperty("type", event.type().word());
+    json.writeStringProperty("f", event.f());
+    if (event.key() != null) {
+      field("key", event.key());
     }
+    field("value", event.value());
+    if (event.error() != null) {
+      field("error", event.error());
+    }
+    if (event.timeNs() != Event.NO_TIME) {
+      json.writeNumberProperty("time", event.timeNs());
+    }
+    json.writeNumberProperty("index", event.index());
+    if (event.position() != Event.NO_POSITION) {
+      json.writeNumberProperty("position", event.position());
+    }
+    for (Map.Entry<String, Object> each : further.entrySet()) {
+      field(each.getKey(), each.getValue());
+    }
+    json.writeEndObject();
   }
 
-  private void field(String name, @Nullable Object value) throws IOException {
-    json.writeFieldName(name);
+  private void field(String name, @Nullable Object value) {
+    json.writeName(name);
     value(value);
   }
 
-  private void value(@Nullable Object value) throws IOException {
+  private void value(@Nullable Object value) {
     switch (value) {
       case null -> json.writeNull();
       case String s -> json.writeString(s);
@@ -91,7 +92,7 @@ final class JsonWriter {
     }
   }
 
-  private void array(Iterable<?> elements) throws IOException {
+  private void array(Iterable<?> elements) {
     json.writeStartArray();
     for (Object element : elements) {
       value(element);
@@ -99,7 +100,7 @@ final class JsonWriter {
     json.writeEndArray();
   }
 
-  private void object(Map<?, ?> map) throws IOException {
+  private void object(Map<?, ?> map) {
     json.writeStartObject();
     for (Map.Entry<?, ?> entry : map.entrySet()) {
       field(fieldName(entry.getKey()), entry.getValue());

@@ -1,10 +1,5 @@
 package io.quorate.check.parse;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.quorate.check.collect.Interner;
 import io.quorate.check.guess.EventSink;
 import io.quorate.check.guess.RawEvent;
@@ -18,6 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /** Parses a JSON history: a sequence or an array of event objects. */
 final class JsonHistory {
@@ -38,8 +40,8 @@ final class JsonHistory {
   private final RawEvent raw;
   private final Interner interner = new Interner();
 
-  JsonHistory(Reader reader, EventSink sink) throws IOException {
-    this.json = FACTORY.createParser(reader);
+  JsonHistory(Reader reader, EventSink sink) {
+    this.json = FACTORY.createParser(ObjectReadContext.empty(), reader);
     this.sink = sink;
     this.raw = sink.newRawEvent();
   }
@@ -53,7 +55,9 @@ final class JsonHistory {
           default -> throw malformed("an event must be an object");
         }
       }
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    } catch (JacksonException e) {
       String reason = e.getOriginalMessage().lines().findFirst().orElse("malformed");
       throw malformed("invalid JSON: " + withoutInternals(reason));
     }
@@ -66,7 +70,7 @@ final class JsonHistory {
         .replaceAll(", from `[^`]*`", "");
   }
 
-  private void events() throws IOException {
+  private void events() {
     for (JsonToken token = json.nextToken();
         token != JsonToken.END_ARRAY;
         token = json.nextToken()) {
@@ -77,7 +81,7 @@ final class JsonHistory {
     }
   }
 
-  private void event() throws IOException {
+  private void event() {
     raw.clear(line());
     while (json.nextToken() != JsonToken.END_OBJECT) {
       String field = json.currentName();
@@ -90,7 +94,7 @@ final class JsonHistory {
   }
 
   /** The value whose first token is the present one; nesting is bounded by the parser. */
-  private @Nullable Object value() throws IOException {
+  private @Nullable Object value() {
     return switch (json.currentToken()) {
       case VALUE_NULL -> null;
       case VALUE_TRUE -> true;
@@ -104,25 +108,25 @@ final class JsonHistory {
     };
   }
 
-  private String text() throws IOException {
-    int from = json.getTextOffset();
-    return interner.of(json.getTextCharacters(), from, from + json.getTextLength());
+  private String text() {
+    int from = json.getStringOffset();
+    return interner.of(json.getStringCharacters(), from, from + json.getStringLength());
   }
 
-  private @Nullable Object number() throws IOException {
+  private @Nullable Object number() {
     return json.getNumberType() == JsonParser.NumberType.BIG_INTEGER
         ? Canonical.of(json.getNumberValue())
         : (Object) json.getLongValue();
   }
 
   /** JSON has one kind of number: where one program writes 1, another writes 1.0. */
-  private Object fraction() throws IOException {
+  private Object fraction() {
     double number = json.getDoubleValue();
     boolean whole = number == Math.rint(number) && Math.abs(number) < EXACT_MAX;
     return whole ? (Object) (long) number : (Object) number;
   }
 
-  private List<@Nullable Object> array() throws IOException {
+  private List<@Nullable Object> array() {
     List<@Nullable Object> list = new ArrayList<>(2);
     while (json.nextToken() != JsonToken.END_ARRAY) {
       list.add(value());
@@ -130,7 +134,7 @@ final class JsonHistory {
     return Canonical.immutable(list);
   }
 
-  private Map<@Nullable Object, @Nullable Object> object() throws IOException {
+  private Map<@Nullable Object, @Nullable Object> object() {
     Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
     while (json.nextToken() != JsonToken.END_OBJECT) {
       String field = json.currentName();

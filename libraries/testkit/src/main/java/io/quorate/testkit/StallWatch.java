@@ -17,7 +17,7 @@ final class StallWatch implements AutoCloseable {
   private static final int FRAMES_MAX = 12;
   private static final String SIMULATOR =
       "io\\.quorate\\.(fabric|hosts|sim|check|node|paxos|trunk|base)\\..*";
-  private static final String LIBRARIES = "(java|jdk|sun|org\\.HdrHistogram|com\\.fasterxml)\\..*";
+  private static final String LIBRARIES = "(java|jdk|sun|org\\.HdrHistogram|tools\\.jackson)\\..*";
 
   private final Consumer<String> notes;
   private final Thread watcher;
@@ -58,17 +58,14 @@ final class StallWatch implements AutoCloseable {
   private static Map<Thread, List<StackTraceElement>> inUsersCode() {
     Map<Thread, List<StackTraceElement>> found = new HashMap<>();
     Thread.getAllStackTraces()
-        .forEach(
-            (thread, stack) -> {
-              List<StackTraceElement> top =
-                  Stream.of(stack)
-                      .takeWhile(each -> !each.getClassName().matches(SIMULATOR))
-                      .toList();
-              if (top.size() < stack.length
-                  && top.stream().anyMatch(each -> !each.getClassName().matches(LIBRARIES))) {
-                found.put(thread, top);
-              }
-            });
+        .forEach((thread, stack) -> {
+          List<StackTraceElement> top =
+              Stream.of(stack).takeWhile(each -> !each.getClassName().matches(SIMULATOR)).toList();
+          if (top.size() < stack.length
+              && top.stream().anyMatch(each -> !each.getClassName().matches(LIBRARIES))) {
+            found.put(thread, top);
+          }
+        });
     return found;
   }
 

@@ -1,19 +1,8 @@
 package io.quorate.base.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.PrettyPrinter;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import io.quorate.base.disk.AtomicFile;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +11,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /**
  * JSON as plain values: {@code Map}, {@code List}, {@code String}, {@code Long}, {@code Double},
@@ -58,7 +59,7 @@ public final class JsonText {
    * @throws IllegalArgumentException with one line, unless the text is exactly one document
    */
   public static @Nullable Object parse(String text) {
-    try (JsonParser parser = FACTORY.createParser(text)) {
+    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
       if (parser.nextToken() == null) {
         throw new IllegalArgumentException("expected JSON, but found nothing");
       }
@@ -69,10 +70,8 @@ public final class JsonText {
       return value;
     } catch (StreamConstraintsException e) {
       throw new IllegalArgumentException(exceededLimit(e), e);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
@@ -99,11 +98,11 @@ public final class JsonText {
     return new JsonObject(parse(text));
   }
 
-  private static @Nullable Object value(JsonParser parser) throws IOException {
+  private static @Nullable Object value(JsonParser parser) {
     return switch (parser.currentToken()) {
       case START_OBJECT -> map(parser);
       case START_ARRAY -> list(parser);
-      case VALUE_STRING -> parser.getText();
+      case VALUE_STRING -> parser.getString();
       case VALUE_NUMBER_INT -> parser.getLongValue();
       case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
       case VALUE_TRUE -> true;
@@ -113,7 +112,7 @@ public final class JsonText {
     };
   }
 
-  private static Map<String, @Nullable Object> map(JsonParser parser) throws IOException {
+  private static Map<String, @Nullable Object> map(JsonParser parser) {
     Map<String, @Nullable Object> map = new LinkedHashMap<>();
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String name = parser.currentName();
@@ -123,7 +122,7 @@ public final class JsonText {
     return map;
   }
 
-  private static List<@Nullable Object> list(JsonParser parser) throws IOException {
+  private static List<@Nullable Object> list(JsonParser parser) {
     List<@Nullable Object> list = new ArrayList<>();
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       list.add(value(parser));
@@ -141,32 +140,36 @@ public final class JsonText {
   }
 
   public static String write(@Nullable Object value) {
-    return write(value, null);
+    return write(value, ObjectWriteContext.empty());
   }
 
   /** Writes a document for people, over several lines. */
   public static String writeIndented(Object value) {
-    return write(value, new DefaultPrettyPrinter());
+    return write(
+        value,
+        new ObjectWriteContext.Base() {
+          @Override
+          public PrettyPrinter getPrettyPrinter() {
+            return new DefaultPrettyPrinter();
+          }
+        });
   }
 
-  private static String write(@Nullable Object value, @Nullable PrettyPrinter printer) {
+  private static String write(@Nullable Object value, ObjectWriteContext layout) {
     StringWriter out = new StringWriter();
-    try (JsonGenerator generator = FACTORY.createGenerator(out)) {
-      generator.setPrettyPrinter(printer);
+    try (JsonGenerator generator = FACTORY.createGenerator(layout, out)) {
       write(generator, value);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     return out.toString();
   }
 
-  private static void write(JsonGenerator generator, @Nullable Object value) throws IOException {
+  private static void write(JsonGenerator generator, @Nullable Object value) {
     switch (value) {
       case null -> generator.writeNull();
       case Map<?, ?> map -> {
         generator.writeStartObject();
         for (Map.Entry<?, ?> each : map.entrySet()) {
-          generator.writeFieldName(JsonRecords.fieldName(each.getKey()));
+          generator.writeName(JsonRecords.fieldName(each.getKey()));
           write(generator, each.getValue());
         }
         generator.writeEndObject();

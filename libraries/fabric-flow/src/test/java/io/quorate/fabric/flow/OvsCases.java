@@ -3,9 +3,6 @@ package io.quorate.fabric.flow;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,6 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Answers of Open vSwitch, recorded as JSON lines. */
 final class OvsCases {
@@ -36,7 +37,8 @@ final class OvsCases {
 
   private static List<Map<String, Object>> read(Path path) {
     List<Map<String, Object>> cases = new ArrayList<>();
-    try (JsonParser json = new JsonFactory().createParser(path.toFile())) {
+    try (JsonParser json =
+        new JsonFactory().createParser(ObjectReadContext.empty(), path.toFile())) {
       while (json.nextToken() != null) {
         cases.add(object(json));
       }
@@ -84,7 +86,7 @@ final class OvsCases {
         }
         yield list;
       }
-      case VALUE_STRING -> json.getText();
+      case VALUE_STRING -> json.getString();
       case VALUE_NUMBER_INT -> json.getLongValue();
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;

@@ -1,9 +1,5 @@
 package io.quorate.fabric.trace;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.file.BadFile;
 import io.quorate.base.file.TextFile;
@@ -16,6 +12,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Reads {@code timeline.jsonl} back, an event at a time. */
 public final class TimelineReader {
@@ -54,27 +55,27 @@ public final class TimelineReader {
     }
   }
 
-  private TraceEvent event(String line) throws IOException {
+  private TraceEvent event(String line) {
     if (line.length() > LINE_CHARS_MAX) {
       throw bad(1, "a line of " + line.length() + " characters");
     }
-    try (JsonParser parser = JSON.createParser(line)) {
+    try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), line)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw bad(1, "not a JSON object");
       }
       return fields(parser);
-    } catch (JsonParseException e) {
+    } catch (StreamReadException e) {
       throw bad(e.getLocation().getColumnNr(), "bad JSON: " + e.getOriginalMessage());
     }
   }
 
-  private TraceEvent fields(JsonParser parser) throws IOException {
+  private TraceEvent fields(JsonParser parser) {
     long timeNs = -1;
     long slot = TraceEvent.NO_SLOT;
     long sentNs = -1;
     Map<String, String> texts = new LinkedHashMap<>();
     TraceEvent.@Nullable Kind kind = null;
-    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+    while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = parser.currentName();
       parser.nextToken();
       switch (name) {
@@ -108,7 +109,7 @@ public final class TimelineReader {
             text.apply("state")));
   }
 
-  private long number(JsonParser parser, String field) throws IOException {
+  private long number(JsonParser parser, String field) {
     if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT
         || parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
         || parser.getLongValue() < 0) {
@@ -117,11 +118,11 @@ public final class TimelineReader {
     return parser.getLongValue();
   }
 
-  private String string(JsonParser parser, String field) throws IOException {
+  private String string(JsonParser parser, String field) {
     if (parser.currentToken() != JsonToken.VALUE_STRING) {
       throw bad(parser.currentTokenLocation().getColumnNr(), field + " is not a string");
     }
-    return parser.getText();
+    return parser.getString();
   }
 
   private BadFile bad(int column, String what) {
