@@ -35,6 +35,12 @@ final class Hunt {
    */
   static final String QUIET = "-quiet";
 
+  /**
+   * Ends the name of a fabric whose servers have the habits {@code greeting}, {@code quiet} and
+   * {@code wrong-replay}, and one of which restarts. Few runs of a campaign spoil an unsure reply.
+   */
+  static final String UNSURE = "-unsure";
+
   /** Ends the name of a fabric on which every run has a host that refuses writes. */
   static final String REFUSING = "-refusing";
 

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
@@ -38,7 +39,7 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
 
   private static final long STRAY_NS = 200_000_000;
   private static final long QUIET_NS = 2_000_000_000;
-  private static final long BATCHES_NS = 2_000_000_000;
+  private static final long REBOOT_NS = 1_000_000_000;
 
   private final Map<String, LongFunction<Scenario>> campaigns = new TreeMap<>();
 
@@ -54,6 +55,7 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
                     Hunt.STRAY,
                     Hunt.BATCHES,
                     Hunt.QUIET,
+                    Hunt.UNSURE,
                     Hunt.REFUSING),
                 ""));
     Workload workload = name.endsWith(Hunt.REDIS) ? Workload.parse("redis") : Workload.DEFAULT;
@@ -64,10 +66,11 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
       return seed -> new Scenario(fabric, workload, stray, seed, STRAY_NS, Protocol.KEY_VALUE);
     }
     if (name.endsWith(Hunt.BATCHES)) {
-      TimedFault reboot = new TimedFault(BATCHES_NS / 2, 0, new Fault.HostReboot("h2"));
-      FaultSchedule batches =
-          DrawnServers.with(EnumSet.of(ServerHabit.BATCHES), new FaultSchedule(List.of(reboot)));
-      return seed -> new Scenario(fabric, workload, batches, seed, BATCHES_NS, Protocol.KEY_VALUE);
+      return withReboot(fabric, EnumSet.of(ServerHabit.BATCHES));
+    }
+    if (name.endsWith(Hunt.UNSURE)) {
+      return withReboot(
+          fabric, EnumSet.of(ServerHabit.GREETING, ServerHabit.QUIET, ServerHabit.WRONG_REPLAY));
     }
     if (name.endsWith(Hunt.QUIET)) {
       List<TimedFault> losses =
@@ -86,6 +89,13 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
       return campaign::refusing;
     }
     return name.endsWith(Hunt.LASTING) ? campaign::lasting : campaign;
+  }
+
+  private static LongFunction<Scenario> withReboot(Fabric fabric, Set<ServerHabit> habits) {
+    TimedFault reboot = new TimedFault(REBOOT_NS, 0, new Fault.HostReboot("h2"));
+    FaultSchedule faults = DrawnServers.with(habits, new FaultSchedule(List.of(reboot)));
+    return seed ->
+        new Scenario(fabric, Workload.DEFAULT, faults, seed, 2 * REBOOT_NS, Protocol.KEY_VALUE);
   }
 
   @Override
