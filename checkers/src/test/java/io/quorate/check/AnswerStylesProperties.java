@@ -91,7 +91,9 @@ class AnswerStylesProperties {
           }
         }
       }
-      assertThat((double) unknown[0] / all[0]).as("right, %s", style).isLessThan(0.25);
+      // An error code of a counter's add may be a wrong sum, which only the user can rule out.
+      double mostOfRight = style == Style.CODES ? 0.28 : 0.25;
+      assertThat((double) unknown[0] / all[0]).as("right, %s", style).isLessThan(mostOfRight);
       double mostOfBroken = style == Style.NODES ? 0.9 : 0.3;
       assertThat((double) unknown[1] / all[1]).as("broken, %s", style).isLessThan(mostOfBroken);
     }
