@@ -124,7 +124,7 @@ class OrdinaryFilesTest {
         "'  members' | '\u00a0 members' | 15:1: U+00A0 NO-BREAK SPACE",
         "members | mem\u200bbers | 15:1: U+200B ZERO WIDTH SPACE",
         "- between | – between | 9:1: U+2013 EN DASH",
-        "'  members' | '\tmembers' | TAB",
+        "'  members' | '\tmembers' | a tab",
         "fabric: small | ```yaml | found character '`'",
         "'members: ' | 'members = ' | 15:3: found",
         "latency: 80us | latency:80us | not YAML",

@@ -116,6 +116,9 @@ public final class YamlFile {
         e.getContext() == null || e.getContext().isEmpty() ? "" : e.getContext() + ", ";
     String what = "not YAML: " + context + (e.getProblem() == null ? "" : e.getProblem());
     String remedy = "check indentation, colons, brackets and quotes here and just above";
+    if (what.contains("(TAB)")) {
+      return BadFile.at(file.name(), line, column, "a tab in the indentation", "use spaces");
+    }
     return mark == null
         ? BadFile.whole(file.name(), what, remedy)
         : BadFile.at(file.name(), line, column, what, remedy);
