@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FirstFiles(Path runDirectory, @Nullable Path given) {
 
-  private static final Path SERVER_DIR = Path.of("/run/quorate-server/files");
+  private static final Path SERVER_DIR = Path.of(HostCommand.OWN_FOLDER, "files");
 
   private Path copy() {
     return RunFile.KEPT.in(runDirectory).resolve("files");

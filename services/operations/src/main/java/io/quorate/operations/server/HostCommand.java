@@ -32,8 +32,11 @@ final class HostCommand implements Server {
   private static final int SIGTERM = 15;
   private static final int SIGNAL_MAX = 64;
 
+  /** A server's own folder, as the server sees it. The library has it in {@code calls.h}. */
+  static final String OWN_FOLDER = "/run/quorate-server";
+
   /** Below init's folder in {@code /proc}, the file that {@code init.c} looks for. */
-  private static final String ENDING = "root/run/quorate-server/ending";
+  private static final String ENDING = "root" + OWN_FOLDER + "/ending";
 
   static final String PRELOAD = "LD_PRELOAD";
 
@@ -167,10 +170,9 @@ final class HostCommand implements Server {
       work.run();
     } finally {
       // The file is gone if the server has ended.
-      marks.forEach(
-          each -> {
-            var _ = each.toFile().delete();
-          });
+      marks.forEach(each -> {
+        var _ = each.toFile().delete();
+      });
     }
   }
 

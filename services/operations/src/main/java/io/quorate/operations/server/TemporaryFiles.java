@@ -18,7 +18,7 @@ final class TemporaryFiles implements AutoCloseable {
   private static final String SCRIPT =
       """
       set -e
-      [ -z "$1" ] || cd "/proc/$1/root/run/quorate-server"
+      [ -z "$1" ] || cd "/proc/$1/root$3"
       echo held
       read -r go
       [ "$1" ] || exit 0
@@ -39,7 +39,8 @@ final class TemporaryFiles implements AutoCloseable {
   TemporaryFiles(OptionalLong init, Path folder) throws IOException {
     String id = init.isPresent() ? Long.toString(init.getAsLong()) : "";
     holder =
-        new ProcessBuilder("sh", "-c", SCRIPT, "quorate", id, folder.toString())
+        new ProcessBuilder(
+                "sh", "-c", SCRIPT, "quorate", id, folder.toString(), HostCommand.OWN_FOLDER)
             .redirectErrorStream(true)
             .start();
     output = holder.inputReader(StandardCharsets.UTF_8);
