@@ -60,6 +60,7 @@
       jqwik                property-based tests. PINNED at 1.9.3: versions from 1.10 on carry a clause of
                            their author's about AI agents. We respect it by not using them: leave jqwik out of
                            version bumps.
+      Selenium             tests only: drives Chromium through the pages.
       ArchUnit             holds the module arrows and the determinism bans.
       Netty                OpenFlow and OVSDB connections of the bridge, over TCP and unix sockets; trunks; the store's HTTP.
       Protocol Buffers     the messages of etcd's API, and their JSON form, for which it needs Gson.
@@ -114,6 +115,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
+    <selenium.version>4.55.0</selenium.version>
     <pcap4j.version>1.8.2</pcap4j.version>
     <jna.version>5.19.1</jna.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -322,6 +324,11 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
       </dependency>
       <dependency>
         <groupId>io.microraft</groupId>

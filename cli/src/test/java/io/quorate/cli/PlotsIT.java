@@ -46,7 +46,7 @@ final class PlotsIT {
     Invocation call = java("--limit-modules=java.base", Drawing.class.getName());
 
     assertThat(call.err()).isEmpty();
-    assertThat(call.out()).startsWith("<svg ").contains(">switches<").endsWith("</svg>\n");
+    assertThat(call.out()).startsWith("<svg ").contains("switches").endsWith("</svg>\n");
     assertThat(loaded()).contains(LIBRARY);
   }
 

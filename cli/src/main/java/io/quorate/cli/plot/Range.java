@@ -21,6 +21,15 @@ public record Range(double value, double low, double high) {
             new Range((sorted[last / 2] + sorted[(last + 1) / 2]) / 2, sorted[0], sorted[last]));
   }
 
+  /** The ends of its bar; without a spread, both are the value. */
+  double lower() {
+    return hasSpread() ? low : value;
+  }
+
+  double upper() {
+    return hasSpread() ? high : value;
+  }
+
   boolean hasSpread() {
     return low < high;
   }

@@ -1,225 +1,94 @@
 package io.quorate.cli.plot;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kotlin.Unit;
 import org.jetbrains.letsPlot.commons.geometry.DoubleVector;
 import org.jetbrains.letsPlot.core.util.MonolithicCommon;
 import org.jetbrains.letsPlot.datamodel.svg.util.SvgToString;
 
-/**
- * Collects lines, areas and markers, and has Lets-Plot draw them. Sizes are in pixels. Things of
- * equal style share a layer, and layers lie in the order of their first use.
- */
+/** Has Lets-Plot lay out and draw a plot. The sheet grows with the lines of text. */
 final class Sheet {
-  /** Lets-Plot's code of each marker, and a factor by which all look equally large. */
-  enum Shape {
-    CIRCLE(21, 1),
-    SQUARE(22, 0.9),
-    DIAMOND(23, 1.15),
-    TRIANGLE(24, 1.1),
-    WEDGE(25, 1.1),
-    CROSS(4, 1);
+  private static final int WIDTH = 520;
+  private static final int BARE_HEIGHT = 350;
+  private static final int LINE_HEIGHT = 18;
+  private static final int TITLE_CHARS = 44;
+  private static final int NOTE_CHARS = 62;
+  private static final int LEGEND_CHARS = 62;
 
-    private final double code;
-    private final double factor;
+  /** The room of a key in the legend. */
+  private static final int KEY_CHARS = 6;
 
-    Shape(double code, double factor) {
-      this.code = code;
-      this.factor = factor;
-    }
+  /** Lets-Plot draws ids at random. Users' text cannot match, because it has no {@code <}. */
+  private static final Pattern ID = Pattern.compile("<\\w+ id=\"(\\w+)\"");
+
+  private Sheet() {}
+
+  static String draw(Plot plot) {
+    Layers layers = new Layers(plot);
+    List<String> title = Texts.lines(plot.title(), TITLE_CHARS);
+    List<String> notes =
+        Stream.of(List.of(plot.caption()), Notes.of(plot), layers.x.notes(), layers.y.notes())
+            .flatMap(List::stream)
+            .flatMap(each -> Texts.lines(each, NOTE_CHARS).stream())
+            .toList();
+    List<String> names = layers.labels().stream().flatMap(String::lines).toList();
+    int longest = names.stream().mapToInt(String::length).max().orElse(0);
+    int columns = Math.clamp(LEGEND_CHARS / (longest + KEY_CHARS), 1, 4);
+    Map<String, Object> legend = Map.of("name", "legend", "ncol", (double) columns);
+
+    Map<String, Object> spec = new HashMap<>(Map.of("kind", "plot", "theme", theme(longest > 0)));
+    spec.put("layers", layers.layers());
+    spec.put("scales", layers.scales());
+    spec.put("guides", Map.of("color", legend, "fill", legend, "shape", legend));
+    spec.put("ggtitle", Map.of("text", String.join("\n", title)));
+    spec.put("caption", Map.of("text", String.join("\n", notes)));
+    int lines = title.size() + notes.size() + Math.ceilDiv(names.size(), columns);
+    return svg(plot, spec, BARE_HEIGHT + lines * LINE_HEIGHT);
   }
 
-  /** An axis: the lines of its title, its ticks, and further room between them. */
-  record Edge(List<String> title, List<Ruler.Tick> ticks, int margin) {}
-
-  /** Lets-Plot draws no lower panel. */
-  static final int HEIGHT_MIN = 50;
-
-  /** The room that Lets-Plot keeps around a panel. */
-  private static final int BORDER = 10;
-
-  /** Pixels in one of Lets-Plot's units of size. */
-  private static final double UNIT = 2.2;
-
-  /** Ids are random, and style sheets would apply to a whole page. The rest has no effect. */
-  private static final Pattern UNWANTED =
-      Pattern.compile(
-          "(?s)</?svg[^>]*>|<style.*?</style>|<defs>.*?</defs>"
-              + "| (id|clip-path|clip-bounds-jfx)=\"[^\"]*\"| (fill|stroke)-opacity=\"1.0\""
-              + "| transform=\"\"|<path>\\s*</path>");
-
-  private static final Pattern TAG = Pattern.compile("<[^>]*>");
-  private static final Pattern NUMBER = Pattern.compile("-?\\d+\\.\\d+(E-?\\d+)?");
-  private static final Pattern STAND_IN = Pattern.compile("(?<=>)n\\d+n0*(?=<)");
-
-  private final Map<Map<String, Object>, List<List<Place>>> layers = new LinkedHashMap<>();
-  private final List<List<String>> texts = new ArrayList<>();
-
-  void line(List<Place> places, String colour, double width, boolean isDashed) {
-    String type = isDashed ? "dashed" : "solid";
-    add(places, Map.of("geom", "path", "color", colour, "size", width / UNIT, "linetype", type));
+  private static Map<String, Object> theme(boolean hasLegend) {
+    Map<String, Object> theme = new HashMap<>(Map.of("name", "bw", "panel_grid_minor", "blank"));
+    theme.put("legend_position", hasLegend ? "bottom" : "none");
+    theme.put("plot_caption", Map.of("hjust", 0.0, "size", 12.0));
+    theme.put("plot_margin", Map.of("r", 24.0, "l", 4.0));
+    return theme;
   }
 
-  /** A translucent area. */
-  void area(List<Place> outline, String colour) {
-    add(outline, Map.of("geom", "polygon", "fill", colour, "alpha", 0.2, "size", 0.0));
-  }
-
-  void marker(Place place, Shape shape, double size, String colour, String fill, double edge) {
-    add(
-        List.of(place),
-        Map.ofEntries(
-            Map.entry("geom", "point"),
-            Map.entry("shape", shape.code),
-            Map.entry("size", (size * shape.factor - edge) / UNIT),
-            Map.entry("color", colour),
-            Map.entry("fill", fill),
-            Map.entry("stroke", edge / UNIT)));
-  }
-
-  private void add(List<Place> places, Map<String, Object> style) {
-    layers.computeIfAbsent(style, _ -> new ArrayList<>()).add(places);
-  }
-
-  /** A harmless label of about this width, which the drawing replaces by these lines. */
-  String standIn(List<String> lines, double width) {
-    texts.add(lines);
-    String label = "n" + (texts.size() - 1) + "n";
-    double missing = width - Font.LABEL.width(label);
-    return label + "0".repeat((int) Math.max(0, Math.ceil(missing / Font.LABEL.width("0"))));
-  }
-
-  /** Draws the sheet inside a frame with axes and a grid. */
-  Block withAxes(Edge x, Edge y, int height) {
-    Map<String, Object> theme = new HashMap<>(Map.of("name", "bw", "legend_position", "none"));
-    theme.put("panel_grid_minor", "blank");
-    theme.put("panel_grid_major", Map.of("color", "#e4e4e4", "size", 0.7));
-    theme.put("axis_text", Map.of("size", (double) Font.LABEL.size()));
-    theme.put("axis_text_x", Map.of("margin", Map.of("t", 6.0)));
-    theme.put("axis_title_x", title("t", 7 + x.margin()));
-    theme.put("axis_title_y", title("r", 9 + y.margin()));
-    theme.put("plot_margin", Map.of("r", 22.0, "l", 4.0));
-    DoubleVector size = new DoubleVector(Plot.WIDTH + BORDER, height);
-    return new Block(draw(List.of(scale("x", x), scale("y", y)), theme, size), height + 4);
-  }
-
-  /**
-   * Draws the sheet over the plot's whole width, without axes, and {@link #HEIGHT_MIN} or higher.
-   */
-  String bare(int height) {
-    Map<String, Object> theme = new HashMap<>(Map.of("name", "none", "legend_position", "none"));
-    List.of("axis", "panel_grid", "panel_background").forEach(each -> theme.put(each, "blank"));
-    Edge none = new Edge(List.of(), List.of(), 0);
-    DoubleVector size = new DoubleVector(Plot.WIDTH + 2 * BORDER, height + 2 * BORDER);
-    String svg = draw(List.of(scale("x", none), scale("y", none)), theme, size);
-    return "<g transform=\"translate(%1$s %1$s)\">\n%2$s</g>\n".formatted(-BORDER, svg);
-  }
-
-  private static Map<String, Object> title(String side, double margin) {
-    return Map.of("size", (double) Font.AXIS.size(), "margin", Map.of(side, margin));
-  }
-
-  private Map<String, Object> scale(String aesthetic, Edge edge) {
-    String title =
-        edge.title().stream()
-            .map(each -> standIn(List.of(each), 0))
-            .collect(Collectors.joining("\n"));
-    return Map.ofEntries(
-        Map.entry("aesthetic", aesthetic),
-        Map.entry("name", title),
-        Map.entry("expand", List.of(0.0, 0.0)),
-        Map.entry("breaks", edge.ticks().stream().map(Ruler.Tick::place).toList()),
-        Map.entry("labels", edge.ticks().stream().map(Ruler.Tick::label).toList()));
-  }
-
-  private String draw(
-      List<Map<String, Object>> scales, Map<String, Object> theme, DoubleVector size) {
-    List<Map<String, Object>> drawn = new ArrayList<>();
-    // An invisible line spans the axes, also when there is nothing else to draw.
-    List<Place> diagonal = List.of(new Place(0, 0), new Place(1, 1));
-    drawn.add(layer(Map.of("geom", "path", "linetype", "blank", "size", 0.0), List.of(diagonal)));
-    layers.forEach((style, groups) -> drawn.add(layer(style, groups)));
-    theme.put("plot_background", "blank");
-    List<Double> whole = List.of(0.0, 1.0);
-    Map<String, Object> plot =
-        new HashMap<>(Map.of("kind", "plot", "layers", drawn, "scales", scales, "theme", theme));
-    plot.put("coord", Map.of("name", "cartesian", "xlim", whole, "ylim", whole));
+  /** The outer element lets a page scale the plot, and names it for a screen reader. */
+  private static String svg(Plot plot, Map<String, Object> spec, int height) {
     SvgToString writer = new SvgToString((_, _, _) -> "", false); // There are no raster images.
-    return tidied(
+    String drawn =
         MonolithicCommon.INSTANCE
-            .buildSvgImagesFromRawSpecs(plot, size, writer, Sheet::refuse)
-            .getFirst());
+            .buildSvgImagesFromRawSpecs(
+                spec, new DoubleVector(WIDTH, height), writer, Sheet::refuse)
+            .getFirst();
+    String title = Texts.printable(plot.description()).replace("&", "&amp;").replace("<", "&lt;");
+    return """
+    <svg xmlns="http://www.w3.org/2000/svg" width="%1$s" height="%2$s" viewBox="0 0 %1$s %2$s" role="img">
+    <title>%3$s</title>
+    %4$s
+    </svg>
+    """
+        .formatted(WIDTH, height, title, withIdsOf(plot, drawn));
+  }
+
+  /** Equal plots get equal ids, and the plots of one page get different ones. */
+  private static String withIdsOf(Plot plot, String svg) {
+    String prefix = "p" + HexFormat.of().toHexDigits(plot.toString().hashCode()) + "-";
+    List<String> ids = ID.matcher(svg).results().map(each -> each.group(1)).toList();
+    for (int index = 0; index < ids.size(); index++) {
+      svg = svg.replace(ids.get(index), prefix + index);
+    }
+    return svg;
   }
 
   /** Lets-Plot reports in this way that it has left something out. */
   private static Unit refuse(List<String> messages) {
     throw new IllegalStateException("the plot is incomplete: " + messages);
-  }
-
-  private static Map<String, Object> layer(Map<String, Object> style, List<List<Place>> groups) {
-    List<Double> x = new ArrayList<>();
-    List<Double> y = new ArrayList<>();
-    List<Double> group = new ArrayList<>();
-    for (int index = 0; index < groups.size(); index++) {
-      for (Place place : groups.get(index)) {
-        x.add(place.x());
-        y.add(place.y());
-        group.add((double) index);
-      }
-    }
-    Map<String, Object> layer = new HashMap<>(style);
-    layer.put("data", Map.of("x", x, "y", y, "group", group));
-    layer.put("mapping", Map.of("x", "x", "y", "y", "group", "group"));
-    layer.put("sampling", "none");
-    layer.put("tooltips", "none");
-    return layer;
-  }
-
-  /** Users' text comes in last, so that no other replacement touches it. */
-  private String tidied(String svg) {
-    String plain =
-        UNWANTED
-            .matcher(svg)
-            .replaceAll("")
-            .replaceAll("class=\"axis-title-.\"", Font.AXIS.attributes())
-            .replaceAll("class=\"axis-text-.\"", Font.LABEL.attributes())
-            .replaceAll(">\\s+([^<\\s][^<]*?)\\s+<", ">$1<")
-            .replaceAll("\n\\s+", "\n");
-    String rounded = replace(TAG, plain, tag -> replace(NUMBER, tag, Sheet::rounded));
-    return replace(STAND_IN, rounded, this::text).strip() + "\n";
-  }
-
-  private String text(String standIn) {
-    List<String> lines =
-        texts.get(Integer.parseInt(standIn, 1, standIn.lastIndexOf('n'), 10)).stream()
-            .map(Font::escaped)
-            .toList();
-    String next = "<tspan x=\"0\" dy=\"" + Font.LABEL.lineHeight() + "\">";
-    return lines.stream().limit(1).collect(Collectors.joining())
-        + lines.stream()
-            .skip(1)
-            .map(each -> next + each + "</tspan>")
-            .collect(Collectors.joining());
-  }
-
-  private static String rounded(String number) {
-    BigDecimal rounded = new BigDecimal(number).setScale(2, RoundingMode.HALF_UP);
-    return rounded.stripTrailingZeros().toPlainString();
-  }
-
-  private static String replace(Pattern pattern, String text, UnaryOperator<String> change) {
-    return pattern
-        .matcher(text)
-        .replaceAll(each -> Matcher.quoteReplacement(change.apply(each.group())));
   }
 }

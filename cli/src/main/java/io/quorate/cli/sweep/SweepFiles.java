@@ -17,7 +17,7 @@ public final class SweepFiles {
       body { font: 16px/1.5 system-ui, sans-serif; color: #222; max-width: 92em; margin: 2em auto; padding: 0 1em }
       main { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 34em), 1fr)); gap: 1.5em }
       figure { margin: 0 }
-      figure svg { width: 100%; max-width: 46em; height: auto; display: block }
+      figure > svg { width: 100%; max-width: 46em; height: auto; display: block }
       table { border-collapse: collapse; font-variant-numeric: tabular-nums }
       th, td { padding: .2em .7em; text-align: right; border-bottom: 1px solid #ddd; white-space: nowrap }
       th:last-child, td:last-child { text-align: left; white-space: normal }
@@ -50,13 +50,11 @@ public final class SweepFiles {
     StringBuilder figures = new StringBuilder();
     SequencedMap<String, Plot> plots =
         Figures.of(results, heading.caption() + Notes.costs(results));
-    plots.forEach(
-        (name, plot) -> {
-          String svg = plot.svg();
-          files.put(name, svg);
-          figures.append(
-              "<figure>%s<figcaption>%s</figcaption></figure>\n".formatted(svg, link(name)));
-        });
+    plots.forEach((name, plot) -> {
+      String svg = plot.svg();
+      files.put(name, svg);
+      figures.append("<figure>%s<figcaption>%s</figcaption></figure>\n".formatted(svg, link(name)));
+    });
     files.put(PAGE, page(results, heading, figures.toString(), tables));
     return files;
   }
@@ -64,25 +62,25 @@ public final class SweepFiles {
   private static String page(Results results, Heading heading, String figures, String tables) {
     boolean isFine = results.verdict() == Sample.Verdict.FINE;
     return """
-        <!DOCTYPE html>
-        <html lang="en">
-        <meta charset="utf-8">
-        <meta name="viewport" content="width=device-width">
-        <title>%1$s</title>
-        <style>
-        %2$s</style>
-        <h1>%1$s</h1>
-        <p><code>%3$s</code></p>
-        <p%4$s>Verdict: %5$s.</p>
-        <ul>%6$s</ul>
-        <main>
-        %7$s</main>
-        <h2>Points</h2>
-        <p>The table has medians. The ranges and further figures are in %8$s.</p>
-        <table>
-        %9$s</table>
-        </html>
-        """
+    <!DOCTYPE html>
+    <html lang="en">
+    <meta charset="utf-8">
+    <meta name="viewport" content="width=device-width">
+    <title>%1$s</title>
+    <style>
+    %2$s</style>
+    <h1>%1$s</h1>
+    <p><code>%3$s</code></p>
+    <p%4$s>Verdict: %5$s.</p>
+    <ul>%6$s</ul>
+    <main>
+    %7$s</main>
+    <h2>Points</h2>
+    <p>The table has medians. The ranges and further figures are in %8$s.</p>
+    <table>
+    %9$s</table>
+    </html>
+    """
         .formatted(
             Printable.inHtml(heading.title()),
             STYLE,

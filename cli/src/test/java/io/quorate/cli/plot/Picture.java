@@ -2,10 +2,8 @@ package io.quorate.cli.plot;
 
 import java.awt.geom.AffineTransform;
 import java.awt.geom.Point2D;
-import java.awt.geom.Rectangle2D;
 import java.io.IOException;
 import java.io.StringReader;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,18 +39,20 @@ record Picture(Element root) {
     return IntStream.range(0, nodes.getLength()).mapToObj(at -> (Element) nodes.item(at)).toList();
   }
 
+  /** As a reader sees them. */
   List<String> texts() {
-    return all("text").stream().map(Element::getTextContent).toList();
-  }
-
-  List<Element> ticks(boolean ofX) {
     return all("text").stream()
-        .filter(each -> each.getAttribute("dy").equals(ofX ? "0.7em" : "0.35em"))
+        .map(each -> each.getTextContent().replaceAll("[\u00a0\u2060]", "").strip())
         .toList();
   }
 
+  List<Element> ticks(boolean ofX) {
+    String style = ofX ? "axis-text-x" : "axis-text-y";
+    return all("text").stream().filter(each -> each.getAttribute("class").equals(style)).toList();
+  }
+
   List<String> labels(boolean ofX) {
-    return ticks(ofX).stream().map(Element::getTextContent).toList();
+    return ticks(ofX).stream().map(each -> each.getTextContent().strip()).toList();
   }
 
   /** The place of the tick with this label, along its axis. */
@@ -64,17 +64,14 @@ record Picture(Element root) {
 
   /** The elements of this colour between the axes, and so not in the legend. */
   List<Element> inPanel(String tag, String attribute, String colour) {
-    Node panel = all("rect").get(1).getParentNode();
     return all(tag).stream()
-        .filter(each -> each.getAttribute(attribute).equals(colour))
-        .filter(
-            each ->
-                (panel.compareDocumentPosition(each) & Node.DOCUMENT_POSITION_CONTAINED_BY) != 0)
+        .filter(each -> each.getAttribute(attribute).equals(colour) && isClipped(each))
         .toList();
   }
 
-  Rectangle2D page() {
-    return new Rectangle2D.Double(0, 0, number(root, "width"), number(root, "height"));
+  private static boolean isClipped(Node node) {
+    return node instanceof Element element
+        && (element.hasAttribute("clip-path") || isClipped(element.getParentNode()));
   }
 
   static Point2D centre(Element circle) {
@@ -86,37 +83,12 @@ record Picture(Element root) {
     return CORNER
         .matcher(path.getAttribute("d"))
         .results()
-        .map(
-            each ->
-                new Point2D.Double(
-                    Double.parseDouble(each.group(1)), Double.parseDouble(each.group(2))))
+        .map(each ->
+            new Point2D.Double(
+                Double.parseDouble(each.group(1)), Double.parseDouble(each.group(2))))
         .map(each -> transform(path).transform(each, null))
         .distinct()
         .toList();
-  }
-
-  /** The box of each line of text, by the estimated widths. */
-  List<Rectangle2D> textBoxes() {
-    List<Rectangle2D> boxes = new ArrayList<>();
-    for (Element text : all("text")) {
-      Font font = new Font((int) number(text, "font-size"), text.hasAttribute("font-weight"));
-      double baseline = number(text, "y") + number(text, "dy") * font.size();
-      for (Node line = text.getFirstChild(); line != null; line = line.getNextSibling()) {
-        double width = font.width(line.getTextContent());
-        double left =
-            number(text, "x")
-                - switch (text.getAttribute("text-anchor")) {
-                  case "middle" -> width / 2;
-                  case "end" -> width;
-                  default -> 0;
-                };
-        Rectangle2D box =
-            new Rectangle2D.Double(left, baseline - 0.75 * font.size(), width, 0.95 * font.size());
-        boxes.add(transform(text).createTransformedShape(box).getBounds2D());
-        baseline += font.lineHeight();
-      }
-    }
-    return boxes;
   }
 
   static double number(Element element, String attribute) {

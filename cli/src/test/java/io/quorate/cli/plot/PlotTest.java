@@ -9,13 +9,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.within;
 
 import java.awt.geom.Point2D;
-import java.awt.geom.Rectangle2D;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,35 +41,27 @@ final class PlotTest {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void noTextIsCutOffOrOverlaps(Plot plot) {
-    assertLegible(Picture.of(plot));
-  }
-
-  private static void assertLegible(Picture picture) {
-    List<Rectangle2D> boxes = picture.textBoxes();
-    assertThat(boxes).as("%s", picture.texts()).isNotEmpty().allMatch(picture.page()::contains);
-    for (int index = 0; index < boxes.size(); index++) {
-      assertThat(boxes.subList(0, index))
-          .as("%s", picture.texts())
-          .noneMatch(boxes.get(index)::intersects);
-    }
-  }
-
-  @ParameterizedTest
-  @MethodSource("samples")
   void aPlotIsSelfContainedAndCannotDisturbAPage(Plot plot) {
     Picture picture = Picture.of(plot);
 
     assertThat(picture.root().getAttribute("viewBox"))
         .isEqualTo("0 0 520 " + picture.root().getAttribute("height"));
     assertThat(picture.all("title").getFirst().getTextContent()).isEqualTo(plot.title());
-    assertThat(picture.all("rect").getFirst().getAttribute("fill")).isEqualTo("#ffffff");
     assertThat(picture.all("*"))
-        .noneMatch(
-            each ->
-                Stream.of("id", "class", "style", "href", "clip-path").anyMatch(each::hasAttribute))
+        .noneMatch(each -> each.hasAttribute("href") || each.hasAttribute("xlink:href"))
         .extracting(Element::getTagName)
-        .isSubsetOf("title", "g", "rect", "line", "path", "circle", "text", "tspan");
+        .isSubsetOf("svg title style defs clipPath g rect line path circle text tspan".split(" "));
+    assertThat(plot.svg()).isEqualTo(plot.svg());
+  }
+
+  @Test
+  void thePlotsOfAPageShareNoId() {
+    assertThat(Samples.all().values())
+        .flatMap(each -> Picture.of(each).all("*"))
+        .filteredOn(each -> each.hasAttribute("id"))
+        .map(each -> each.getAttribute("id"))
+        .isNotEmpty()
+        .doesNotHaveDuplicates();
   }
 
   /** Without java.desktop there are no fonts and no display. */
@@ -206,18 +197,18 @@ final class PlotTest {
     assertThat(picture.inPanel("path", "stroke", LINE))
         .map(each -> each.hasAttribute("stroke-dasharray"))
         .containsExactly(false, true);
-    assertThat(picture.texts()).containsOnlyOnce("a", "b", "measured", "predicted");
+    assertThat(picture.texts()).containsOnlyOnce("a", "b", "Dashed: predicted.");
   }
 
   @Test
-  void theLegendExplainsOnlyTheSignsThatAppear() {
-    String[] signs = {"measured", "predicted", "overloaded", "failed", "min to max"};
+  void aNoteExplainsOnlyTheSignsThatAppear() {
+    String[] signs = {"predicted", "overloaded", "failed", "min to max"};
     Picture picture = Picture.of(Samples.latency());
 
-    assertThat(picture.texts()).contains(signs);
+    assertThat(String.join(" ", picture.texts())).contains(signs);
     assertThat(picture.inPanel("circle", "fill", "#ffffff")).as("overloaded").hasSize(2);
     assertThat(picture.inPanel("line", "stroke", "#000000")).as("two crosses").hasSize(4);
-    assertThat(Picture.of(Samples.members()).texts()).doesNotContain(signs);
+    assertThat(String.join(" ", Picture.of(Samples.members()).texts())).doesNotContain(signs);
   }
 
   @Test
@@ -245,14 +236,13 @@ final class PlotTest {
   }
 
   @Test
-  void twelveCurvesDifferWithoutColour() {
-    List<String> markers = new ArrayList<>();
-    for (Curve curve : Samples.twelve().curves()) {
-      Sheet sheet = new Sheet();
-      Pen.of(Samples.twelve(), curve).marker(sheet, new Place(0.5, 0.5), Mark.FINE, 8);
-      markers.add(sheet.bare(Sheet.HEIGHT_MIN).replaceAll("#\\w{6}", ""));
-    }
-    assertThat(markers).hasSize(12).doesNotHaveDuplicates();
+  void twelveCurvesHaveTwelveMarkers() {
+    Picture picture = Picture.of(Samples.twelve());
+
+    assertThat(Stream.of("circle", "rect", "path").flatMap(tag -> picture.all(tag).stream()))
+        .map(each -> each.getTagName() + each.getAttribute("fill"))
+        .filteredOn(each -> each.matches("\\w+#(?!ffffff|474747).*"))
+        .satisfies(markers -> assertThat(Set.copyOf(markers)).hasSize(12));
   }
 
   @Test
@@ -279,38 +269,16 @@ final class PlotTest {
 
   @Tag("slow")
   @Test
-  void anyNumbersGiveALegiblePlotWithEveryPointDrawnOrCounted() {
-    Random random = new Random(7);
-    for (int round = 0; round < 60; round++) {
-      double xUnit = Math.pow(10, random.nextInt(-8, 12));
-      double yUnit = Math.pow(10, random.nextInt(-8, 12));
-      List<Point> points =
-          Stream.generate(() -> new Point(range(random, xUnit), range(random, yUnit), Mark.FINE))
-              .limit(random.nextInt(1, 6))
-              .toList();
-      Axis x = random.nextBoolean() ? log("x") : linear("x");
-      Axis y = random.nextBoolean() ? log("y") : linear("y");
-      Picture picture = Picture.of(plot(x, y, new Curve("a", Stroke.MEASURED, points)));
+  void withAnyNumbersEveryPointIsDrawnOrCounted() {
+    for (Plot plot : Samples.drawn()) {
+      Picture picture = Picture.of(plot);
 
-      assertLegible(picture);
+      List<Point> points = plot.curves().getFirst().points();
       assertThat(picture.labels(Y)).as("%s", points).hasSizeGreaterThan(1).doesNotHaveDuplicates();
       int missing = points.size() - picture.inPanel("circle", "fill", MARKER).size();
       assertThat(String.join(" ", picture.texts()).contains(missing + " of " + points.size()))
           .as("%s", points)
           .isEqualTo(missing > 0);
     }
-  }
-
-  private static Range range(Random random, double unit) {
-    double[] odd = {
-      0, -0.0, -unit, Double.NaN, Double.POSITIVE_INFINITY, Double.MAX_VALUE, Double.MIN_VALUE
-    };
-    double value = unit * (random.nextBoolean() ? random.nextDouble(10) : random.nextInt(1, 4));
-    return switch (random.nextInt(8)) {
-      case 0 -> Range.of(odd[random.nextInt(odd.length)]);
-      case 1 -> new Range(value, odd[random.nextInt(odd.length)], odd[random.nextInt(odd.length)]);
-      case 2 -> new Range(value, value / 2, value * 3);
-      default -> Range.of(value);
-    };
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Plots of the usual kinds, and awkward ones. The numbers are made up. */
 final class Samples {
@@ -41,6 +42,37 @@ final class Samples {
     all.put("wide", plot(log("x"), linear("y"), curve("a", 1e-9, -3e11, 1, 1, 1e15, 7e12)));
     all.put("million", plot(linear("x"), linear("y"), curve("a", 1013, 17, 2_987_654, 2_987_654)));
     return all;
+  }
+
+  /** Plots of a few points with any numbers. */
+  static List<Plot> drawn() {
+    Random random = new Random(7);
+    List<Plot> plots = new ArrayList<>();
+    for (int round = 0; round < 60; round++) {
+      double xUnit = Math.pow(10, random.nextInt(-8, 12));
+      double yUnit = Math.pow(10, random.nextInt(-8, 12));
+      List<Point> points =
+          Stream.generate(() -> new Point(range(random, xUnit), range(random, yUnit), Mark.FINE))
+              .limit(random.nextInt(1, 6))
+              .toList();
+      Axis x = random.nextBoolean() ? log("x") : linear("x");
+      Axis y = random.nextBoolean() ? log("y") : linear("y");
+      plots.add(plot(x, y, new Curve("a", Stroke.MEASURED, points)));
+    }
+    return plots;
+  }
+
+  private static Range range(Random random, double unit) {
+    double[] odd = {
+      0, -0.0, -unit, Double.NaN, Double.POSITIVE_INFINITY, Double.MAX_VALUE, Double.MIN_VALUE
+    };
+    double value = unit * (random.nextBoolean() ? random.nextDouble(10) : random.nextInt(1, 4));
+    return switch (random.nextInt(8)) {
+      case 0 -> Range.of(odd[random.nextInt(odd.length)]);
+      case 1 -> new Range(value, odd[random.nextInt(odd.length)], odd[random.nextInt(odd.length)]);
+      case 2 -> new Range(value, value / 2, value * 3);
+      default -> Range.of(value);
+    };
   }
 
   static Plot latency() {
