@@ -55,11 +55,6 @@ public final class EventSink {
     return new RawEvent(fields);
   }
 
-  /** Whether no field is renamed, so that a parser may pass complete events. */
-  public boolean hasUsualFields() {
-    return fields.isEmpty();
-  }
-
   public String file() {
     return file;
   }
