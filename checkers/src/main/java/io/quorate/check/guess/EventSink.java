@@ -172,12 +172,6 @@ public final class EventSink {
     }
   }
 
-  /** Takes an event that has only standard fields and needs no interpretation. */
-  public void accept(Event event, long line) {
-    namesProcesses = true;
-    events.take(new SourceEvent(null, Copies.withTime(event, times.toNs(event.timeNs())), line));
-  }
-
   /**
    * Returns the parsed history if the file has the extra fields that Quorate's own runs write, such
    * as the model's name. Returns null for any other file.

@@ -12,11 +12,10 @@ final class Source {
 
   private final String file;
   private Reader reader;
-  private final char[] buffer = new char[BUFFER_CHARS + 1];
+  private final char[] buffer = new char[BUFFER_CHARS];
   private int at;
   private int size;
   private long line = 1;
-  private boolean ended;
 
   Source(String file, Reader reader) {
     this.file = file;
@@ -29,8 +28,6 @@ final class Source {
     line = atLine;
     at = 0;
     size = 0;
-    ended = false;
-    buffer[0] = 0;
   }
 
   int peek() throws IOException {
@@ -57,41 +54,10 @@ final class Source {
     return new MalformedHistory(file, line, reason);
   }
 
-  /** Unread characters start at {@link #at} and end with a zero. */
-  char[] buffer() {
-    return buffer;
-  }
-
-  int at() {
-    return at;
-  }
-
-  /** Refills the buffer if fewer than {@code chars} characters are unread. */
-  void readAhead(int chars) throws IOException {
-    if (size - at < chars && !ended) {
-      fillUp();
-    }
-  }
-
-  boolean isEnd(int place) {
-    return place >= size;
-  }
-
-  /** Skips ahead within the buffer; must not cross a newline. */
-  void goTo(int place) {
-    at = place;
-  }
-
-  /** Compacts and refills the buffer; returns false if it is full or the input has ended. */
-  boolean fillUp() throws IOException {
-    int left = size - at;
-    System.arraycopy(buffer, at, buffer, 0, left);
+  /** Call when all is read; returns false if the input has ended. */
+  private boolean fillUp() throws IOException {
     at = 0;
-    size = left;
-    int got = left < BUFFER_CHARS ? reader.read(buffer, left, BUFFER_CHARS - left) : 0;
-    size += Math.max(0, got);
-    ended = got < 0;
-    buffer[size] = 0;
-    return got > 0;
+    size = Math.max(0, reader.read(buffer));
+    return size > 0;
   }
 }
