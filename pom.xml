@@ -50,6 +50,7 @@
       JSpecify             nullness annotations; the only dependency of paxos-core. NullAway reads them.
       snakeyaml-engine     YAML 1.2 with line and column of every node, for all files that users write.
       Commons IO           byte-order marks of text files.
+      Agrona               lists and maps of primitives.
       jackson-core         streaming JSON for histories and the command's JSON output.
       Clojure              by which checkers speaks to Knossos; optional, so nobody gets it from us. Knossos itself
                            comes by -Pknossos, or by the launcher (tools/knossos): Maven Central does not carry it.
@@ -102,6 +103,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <commons-io.version>2.22.0</commons-io.version>
+    <agrona.version>2.7.2</agrona.version>
     <jackson.version>3.3.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <lets-plot.version>4.1.0</lets-plot.version>
@@ -298,6 +300,11 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-nop</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.agrona</groupId>
+        <artifactId>agrona</artifactId>
+        <version>${agrona.version}</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>

@@ -71,18 +71,26 @@ final class DeterminismBansTest {
 
   private static final DescribedPredicate<JavaAccess<?>> ACCIDENTAL_ORDER =
       calls(
-          "java.util.Map.of",
-          "java.util.Map.ofEntries",
-          "java.util.Map.copyOf",
-          "java.util.Set.of",
-          "java.util.Set.copyOf",
-          "java.util.stream.Collectors.toMap",
-          "java.util.stream.Collectors.toSet",
-          "java.util.stream.Collectors.toUnmodifiableMap",
-          "java.util.stream.Collectors.toUnmodifiableSet",
-          "java.util.stream.Collectors.groupingBy",
-          "java.util.stream.Collectors.groupingByConcurrent",
-          "java.util.stream.Collectors.toConcurrentMap");
+              "java.util.Map.of",
+              "java.util.Map.ofEntries",
+              "java.util.Map.copyOf",
+              "java.util.Set.of",
+              "java.util.Set.copyOf",
+              "java.util.stream.Collectors.toMap",
+              "java.util.stream.Collectors.toSet",
+              "java.util.stream.Collectors.toUnmodifiableMap",
+              "java.util.stream.Collectors.toUnmodifiableSet",
+              "java.util.stream.Collectors.groupingBy",
+              "java.util.stream.Collectors.groupingByConcurrent",
+              "java.util.stream.Collectors.toConcurrentMap")
+          .or(
+              DescribedPredicate.describe(
+                  "the order of one of Agrona's maps",
+                  access ->
+                      access.getTargetOwner().getName().matches("org[.]agrona[.].*Hash.*")
+                          && access
+                              .getName()
+                              .matches("keySet|values|entrySet|forEach.*|iterator|toString")));
 
   @Test
   void deterministicCodeReadsNoClockAndDrawsNoRandomNumbersOfItsOwn() {
@@ -220,8 +228,7 @@ final class DeterminismBansTest {
         String.join(", ", methods),
         access ->
             Stream.of(methods)
-                .anyMatch(
-                    method ->
-                        method.equals(access.getTargetOwner().getName() + "." + access.getName())));
+                .anyMatch(method ->
+                    method.equals(access.getTargetOwner().getName() + "." + access.getName())));
   }
 }

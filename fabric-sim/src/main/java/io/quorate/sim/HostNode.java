@@ -1,6 +1,5 @@
 package io.quorate.sim;
 
-import io.quorate.base.index.LongMap;
 import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.UdpService;
@@ -27,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,9 +58,10 @@ public final class HostNode implements FabricNode, ClientHost {
   private final int mtuBytes;
   private final Reassembly reassembly = new Reassembly();
   private final ArpTable arp;
-  private final LongMap<DatagramHandler> ports = new LongMap<>();
-  private final LongMap<ReplyHandler> sessions = new LongMap<>();
-  private final LongMap<Function<ClientStream.Handler, ClientStream>> routes = new LongMap<>();
+  private final Long2ObjectHashMap<DatagramHandler> ports = new Long2ObjectHashMap<>();
+  private final Long2ObjectHashMap<ReplyHandler> sessions = new Long2ObjectHashMap<>();
+  private final Long2ObjectHashMap<Function<ClientStream.Handler, ClientStream>> routes =
+      new Long2ObjectHashMap<>();
   private final long[] counts = new long[HostCount.values().length];
   private final List<PacketHandler> handlers = new ArrayList<>();
   private IpConfig config;

@@ -1,8 +1,8 @@
 package io.quorate.check.monitor;
 
 import io.quorate.check.collect.Indexes;
-import io.quorate.check.collect.IntList;
 import java.util.Arrays;
+import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,7 +140,8 @@ final class QueueLinearizer implements ContainerMonitor.Linearizer {
 
     /** Each put as early as those before it allow, and each take likewise. */
     int[] order() {
-      IntList order = new IntList(lifetimes.slice.size());
+      IntArrayList order =
+          new IntArrayList(lifetimes.slice.size(), IntArrayList.DEFAULT_NULL_VALUE);
       int put = 0;
       int taken = 0;
       int putAt = 0;
@@ -156,21 +157,21 @@ final class QueueLinearizer implements ContainerMonitor.Linearizer {
           addTake(order, line[taken++], takenAt);
         }
       }
-      return order.toArray();
+      return order.toIntArray();
     }
 
-    private void addPut(IntList order, int value) {
-      order.add(
+    private void addPut(IntArrayList order, int value) {
+      order.addInt(
           value < lifetimes.count
               ? lifetimes.put[value]
               : lifetimes.empties[value - lifetimes.count]);
     }
 
-    private void addTake(IntList order, int value, int at) {
+    private void addTake(IntArrayList order, int value, int at) {
       if (value < lifetimes.count
           && at != Lifetimes.NEVER
           && lifetimes.take[value] != Lifetimes.NONE) {
-        order.add(lifetimes.take[value]);
+        order.addInt(lifetimes.take[value]);
       }
     }
   }

@@ -1,6 +1,5 @@
 package io.quorate.sim.hosts;
 
-import io.quorate.base.index.LongMap;
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
@@ -20,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +38,7 @@ final class EqualAnswers {
   private final ViolationSink report;
 
   /** By the digest of a copy's requests so far, which a fault of its host may make differ. */
-  private final LongMap<First> firsts = new LongMap<>();
+  private final Long2ObjectHashMap<First> firsts = new Long2ObjectHashMap<>();
 
   EqualAnswers(ViolationSink report) {
     this.report = report;

@@ -1,6 +1,5 @@
 package io.quorate.sim.invariant;
 
-import io.quorate.base.index.LongMap;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
@@ -12,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +38,7 @@ public final class AnsweredOnce implements Observer {
   private final Function<byte[], String> naming;
 
   /** By the client's address and port, then by the request's name. */
-  private final LongMap<Map<String, Count>> counts = new LongMap<>();
+  private final Long2ObjectHashMap<Map<String, Count>> counts = new Long2ObjectHashMap<>();
 
   private final Reassembly reassembly = new Reassembly();
 

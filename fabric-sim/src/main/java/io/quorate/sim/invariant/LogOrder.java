@@ -1,6 +1,5 @@
 package io.quorate.sim.invariant;
 
-import io.quorate.base.index.LongMap;
 import io.quorate.base.index.SequenceMap;
 import io.quorate.fabric.client.SessionPlace;
 import io.quorate.fabric.observe.LogCursor;
@@ -16,6 +15,7 @@ import io.quorate.paxos.wire.Decoded;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +44,7 @@ public final class LogOrder implements Observer {
   }
 
   /** By session, the processes that share it; none in places that nobody has taken. */
-  private final LongMap<@Nullable Session[]> sessions = new LongMap<>();
+  private final Long2ObjectHashMap<@Nullable Session[]> sessions = new Long2ObjectHashMap<>();
 
   private final Map<String, Integer> processOfName = new LinkedHashMap<>();
 

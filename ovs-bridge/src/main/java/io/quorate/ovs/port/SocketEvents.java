@@ -1,10 +1,10 @@
 package io.quorate.ovs.port;
 
-import io.quorate.base.index.LongMap;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.Objects;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Watches a changing set of sockets with an edge-triggered epoll(7), and calls a socket's handler
@@ -43,7 +43,7 @@ public final class SocketEvents implements PortLoop.Source, AutoCloseable {
    * Each socket's handler, by file descriptor. An entry stays after a close, until the descriptor
    * is reused.
    */
-  private final LongMap<Handler> handlers = new LongMap<>();
+  private final Long2ObjectHashMap<Handler> handlers = new Long2ObjectHashMap<>();
 
   private int undelivered;
 

@@ -1,5 +1,6 @@
 package io.quorate.base.index;
 
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,7 @@ public final class SequenceMap<V> {
   private static final int PAGE_BITS = 6;
   private static final int PAGE_MASK = (1 << PAGE_BITS) - 1;
 
-  private final LongMap<@Nullable Object[]> pages = new LongMap<>();
+  private final Long2ObjectHashMap<@Nullable Object[]> pages = new Long2ObjectHashMap<>();
 
   private long lastPageNumber;
   private @Nullable Object @Nullable [] lastPage;

@@ -1,6 +1,5 @@
 package io.quorate.fabric.client;
 
-import io.quorate.base.index.LongMap;
 import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.HistoryRecorder;
@@ -9,6 +8,7 @@ import io.quorate.fabric.app.Workload;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ public final class KeyValueRequests implements RequestSource {
   private final KeyValueReplies replies;
 
   /** The last value seen for each key number, which the next cas expects. */
-  private final LongMap<String> seen = new LongMap<>();
+  private final Long2ObjectHashMap<String> seen = new Long2ObjectHashMap<>();
 
   private long written;
   private String latestF = "";

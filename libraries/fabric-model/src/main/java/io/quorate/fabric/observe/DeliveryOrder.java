@@ -1,10 +1,10 @@
 package io.quorate.fabric.observe;
 
-import io.quorate.base.index.LongMap;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Each replica delivers every slot once, in order and without gaps except for snapshots, and each
@@ -28,7 +28,7 @@ public final class DeliveryOrder implements Observer {
     }
   }
 
-  private final LongMap<Next> nextByNode = new LongMap<>();
+  private final Long2ObjectHashMap<Next> nextByNode = new Long2ObjectHashMap<>();
 
   /** Where a request was executed by whoever came to it first. */
   private final SequenceTable<Place> executedIn = new SequenceTable<>();

@@ -1,18 +1,18 @@
 package io.quorate.fabric.switchprogram;
 
-import io.quorate.base.index.LongMap;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.hosts.site.OutsideClients;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up a fabric's hosts by address. All switches have the same directory. */
 public final class Directory {
 
   private final Fabric fabric;
-  private final LongMap<Host> byIpv4 = new LongMap<>();
+  private final Long2ObjectHashMap<Host> byIpv4 = new Long2ObjectHashMap<>();
   private final List<Host> serviceHosts = new ArrayList<>();
 
   public Directory(Fabric fabric) {

@@ -1,6 +1,5 @@
 package io.quorate.hosts.site;
 
-import io.quorate.base.index.LongMap;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
@@ -20,6 +19,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +69,7 @@ public final class Site {
   private final int[] hostsByNode;
   private final int[] nodes;
   private final long firstMembers;
-  private final LongMap<Host> clients = new LongMap<>();
+  private final Long2ObjectHashMap<Host> clients = new Long2ObjectHashMap<>();
 
   /** A client of each edge switch, whose address leads a note there. */
   private final Map<String, Host> edges = new LinkedHashMap<>();
