@@ -25,7 +25,6 @@ import io.quorate.hosts.log.Request;
 import io.quorate.hosts.site.Site;
 import io.quorate.hosts.states.SavedStates;
 import io.quorate.hosts.step.StepReport;
-import java.util.ArrayDeque;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -48,18 +47,14 @@ public final class PacketFeed extends Feed {
   /** After a restart of the switch, replies to so many earlier requests may still come. */
   private static final int LATE_REQUESTS = 256;
 
-  private record Retry(Request request, LogEntry entry) {}
-
   private final LostDatagrams losses = new LostDatagrams();
   private final Proof proof;
   private final HeldReplies held;
   private final ReplyMatcher matcher;
   private final UnreadRequests unread;
   private final Probes drain;
+  private final WaitingRetries retries;
   private byte[] lastFrame = {};
-
-  /** Retries wait for the requests before them, so that a client gets its replies in order. */
-  private final ArrayDeque<Retry> retries = new ArrayDeque<>();
 
   /** The offset and the number of the latest request with a reply, or of the server's start. */
   private long answeredAt;
@@ -87,6 +82,7 @@ public final class PacketFeed extends Feed {
     this.unread = new UnreadRequests(this);
     this.drain = new Probes(this);
     this.held = new HeldReplies(this, losses);
+    this.retries = new WaitingRetries(site, matcher, held);
     this.answeredAt = readAt();
     this.answered = read();
     if (voter().epoch() > 0) {
@@ -197,8 +193,7 @@ public final class PacketFeed extends Feed {
     }
     matcher.clear();
     proof.forget();
-    retries.forEach(_ -> site.output.count(Count.RETRY_UNANSWERED));
-    retries.clear();
+    retries.giveUp();
     held.clear();
     unread.clear();
     port.clear();
@@ -213,8 +208,7 @@ public final class PacketFeed extends Feed {
 
   @Override
   public long settled() {
-    long read =
-        retries.isEmpty() ? readAt() : Math.min(readAt(), retries.element().request.offset());
+    long read = Math.min(readAt(), retries.firstAt());
     return Math.min(
         Math.min(read, held.heldFrom()), Math.min(matcher.openFrom(), proof.openFrom()));
   }
@@ -232,7 +226,7 @@ public final class PacketFeed extends Feed {
   @Override
   public boolean isIdle() {
     return unread.isEmpty()
-        && retries.isEmpty()
+        && retries.size() == 0
         && !unread.mayHaveCopy()
         && !port.isFull()
         && !held.hasUnverified()
@@ -269,7 +263,7 @@ public final class PacketFeed extends Feed {
   @Override
   public long send() {
     extendReplayOverGap();
-    return Math.min(sendEntries(), answerRetries());
+    return Math.min(sendEntries(), retries.answerBelow(readAt()));
   }
 
   private long sendEntries() {
@@ -371,23 +365,9 @@ public final class PacketFeed extends Feed {
       return Long.MAX_VALUE;
     }
     if (counts(offset)) {
-      retries.add(new Retry(Request.of(offset, retry.number(), retry.packet()), retry));
+      retries.add(offset, retry);
     }
     return nowNs;
-  }
-
-  /** Returns when to call again, if no reply or look comes first. */
-  private long answerRetries() {
-    for (; !retries.isEmpty(); retries.remove()) {
-      Retry next = retries.element();
-      boolean isNext = next.request.offset() < readAt();
-      long doneNs = isNext ? matcher.closesNs(next.request, next.entry.original()) : Long.MAX_VALUE;
-      if (doneNs > site.nowNs()) {
-        return doneNs;
-      }
-      held.repeat(next.request.offset(), next.entry);
-    }
-    return Long.MAX_VALUE;
   }
 
   @Override
@@ -461,7 +441,7 @@ public final class PacketFeed extends Feed {
       readUpTo(first.request.offset(), first.request.number() - 1);
     }
     held.release();
-    var _ = answerRetries();
+    var _ = retries.answerBelow(readAt());
   }
 
   @Override
@@ -525,7 +505,7 @@ public final class PacketFeed extends Feed {
   private void sendAgain() {
     matcher.forgetFrom(readAt());
     proof.forgetFrom(readAt());
-    retries.removeIf(each -> each.request.offset() >= readAt());
+    retries.forgetFrom(readAt());
     moveTo(readAt(), read());
     unread.clear();
     port.clear();

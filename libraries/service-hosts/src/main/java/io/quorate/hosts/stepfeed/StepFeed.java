@@ -26,7 +26,7 @@ import io.quorate.hosts.site.Streams;
 import io.quorate.hosts.states.SavedStates;
 import io.quorate.hosts.step.Bundle;
 import io.quorate.hosts.step.StepReport;
-import java.util.ArrayDeque;
+import io.quorate.hosts.stepfeed.OpenSteps.Sent;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -49,23 +49,13 @@ public final class StepFeed extends Feed {
   /** A step may take so long before its host is called silent; the edges do not wait for that. */
   private static final int SILENT_PATIENCES = 5;
 
-  /** A step that was sent, the offset of its entry, and the reply that a replay must give. */
-  private record Sent(long offset, LogEntry entry, ReplyDigest demanded) {}
-
   private final StepVotes votes;
   private final Signs signs;
   private final StepPort steps;
 
   private final StepStart start;
   private final JoinNotes joins;
-
-  /** The steps that are not known to be done, oldest first. */
-  private final ArrayDeque<Sent> open = new ArrayDeque<>();
-
-  /** Retries wait for the steps before them, one of which may be their original. */
-  private final ArrayDeque<Sent> retries = new ArrayDeque<>();
-
-  private int openBytes;
+  private final OpenSteps open = new OpenSteps();
   private long next;
 
   /** The latest step that was sent and has reset all connections; -1 for none. */
@@ -163,8 +153,6 @@ public final class StepFeed extends Feed {
 
   private void goBack() {
     open.clear();
-    retries.clear();
-    openBytes = 0;
     port.clear();
     next = registers.get(READ);
     resentNs = site.nowNs();
@@ -212,10 +200,10 @@ public final class StepFeed extends Feed {
   /** Returns the present time if the entry is dealt with, and otherwise when to try again. */
   private long offer(LogEntry entry) {
     if (entry.kind() == LogEntry.Kind.RETRY && counts(next)) {
-      if (retries.size() >= BEHIND_MAX) {
+      if (open.retries() >= BEHIND_MAX) {
         return Long.MAX_VALUE;
       }
-      retries.add(new Sent(next, entry, ReplyDigest.NONE));
+      open.addRetry(next, entry);
       answerRetries();
     } else if (entry.isStep() && entry.number() > read()) {
       long untilNs = allowsNs(entry);
@@ -233,7 +221,6 @@ public final class StepFeed extends Feed {
       ReplyDigest demanded =
           replayed != null && demands.checks(replayed) ? demands.of(replayed) : ReplyDigest.NONE;
       open.add(new Sent(next, given, demanded));
-      openBytes += given.length();
       steps.add(given.step(host.ipv4()), Objects.requireNonNull(given.clock()).revision());
     }
     return site.nowNs();
@@ -249,7 +236,7 @@ public final class StepFeed extends Feed {
     int window = log.requests() - read() > BEHIND_MAX / 2 ? REPLAY_WINDOW : WINDOW;
     boolean isFull =
         open.size() >= window
-            || (!open.isEmpty() && (goesAlone || openBytes + step.length() > WINDOW_BYTES));
+            || (!open.isEmpty() && (goesAlone || open.bytes() + step.length() > WINDOW_BYTES));
     return isFull || FinishedSteps.mayLackRuling(registers, number)
         ? Long.MAX_VALUE
         : Math.max(
@@ -258,15 +245,11 @@ public final class StepFeed extends Feed {
   }
 
   private void answerRetries() {
-    while (!retries.isEmpty()
-        && (open.isEmpty() || retries.element().offset() < open.element().offset())) {
-      Sent retry = retries.remove();
-      votes.repeat(retry.offset(), retry.entry());
-    }
+    open.releaseRetries(retry -> votes.repeat(retry.offset(), retry.entry()));
   }
 
   private void advance() {
-    readUpTo(open.isEmpty() ? next : open.element().offset(), read());
+    readUpTo(open.isEmpty() ? next : open.oldest().offset(), read());
   }
 
   /** Lost steps are found by their missing reports. */
@@ -307,12 +290,12 @@ public final class StepFeed extends Feed {
     reported = Math.max(reported, report.number());
     while (foundNs == Long.MAX_VALUE
         && !open.isEmpty()
-        && open.element().entry().number() < reported) {
+        && open.oldest().entry().number() < reported) {
       close();
     }
     if (foundNs != Long.MAX_VALUE
         || open.isEmpty()
-        || open.element().entry().number() != report.number()) {
+        || open.oldest().entry().number() != report.number()) {
       return; // The step will be sent again, and the report repeated.
     }
     if (votes.add(report)) {
@@ -326,11 +309,9 @@ public final class StepFeed extends Feed {
 
   /** The oldest open step is done, and no more of its reports will come. */
   private void close() {
-    Sent step = open.remove();
+    Sent step = open.removeOldest();
     LogEntry entry = step.entry();
-    openBytes -= entry.length();
     assert entry.number() == read() + 1 : "steps finish in their order";
-    assert open.isEmpty() == (openBytes == 0) : "the window has lost count of its bytes";
     progressNs = site.nowNs();
     StepVotes.Outcome outcome = votes.close(step.offset(), entry);
     long timeNs = Objects.requireNonNull(entry.clock()).timeNs();
@@ -380,7 +361,7 @@ public final class StepFeed extends Feed {
     if (foundNs != Long.MAX_VALUE || asked.timeNs() < lookNs()) {
       return finding;
     }
-    Sent oldest = open.element();
+    Sent oldest = open.oldest();
     if (!look.hasQueue() && !port.isFull()) {
       goBack();
     }
