@@ -41,6 +41,16 @@ public final class Audit {
    */
   public record Verdict(Request request, boolean isSure, boolean hasOriginal) {}
 
+  /** How the audit stands at its next request. */
+  private sealed interface State {
+    record Moving() implements State {}
+
+    /** The digests so far do not decide it. */
+    record Waiting(long sinceNs) implements State {}
+
+    record Differing(long sinceNs, Verdict verdict) implements State {}
+  }
+
   private final AuditMarks marks;
 
   private final Site site;
@@ -63,10 +73,7 @@ public final class Audit {
   private long number;
   private boolean hasNews;
 
-  /** Since when the audit has been unable to pass a request, and what it has found there. */
-  private long stuckNs = Long.MAX_VALUE;
-
-  private @Nullable Verdict found;
+  private State state = new State.Moving();
 
   Audit(Seat seat) {
     this.site = seat.site;
@@ -90,8 +97,16 @@ public final class Audit {
 
   private void moveTo(long offset) {
     marks.next = offset;
-    stuckNs = Long.MAX_VALUE;
-    found = null;
+    state = new State.Moving();
+  }
+
+  /** How long the audit has been unable to pass its next request; -1 while it moves. */
+  private long stuckForNs(long nowNs) {
+    return switch (state) {
+      case State.Moving() -> -1;
+      case State.Waiting(long sinceNs) -> nowNs - sinceNs;
+      case State.Differing(long sinceNs, _) -> nowNs - sinceNs;
+    };
   }
 
   /** The offset of the next entry to check. */
@@ -112,13 +127,13 @@ public final class Audit {
     } else if (marks.unshown > 0) {
       return marks.unshown;
     }
-    boolean isUndecided = stuckNs <= site.nowNs() - UNDECIDED_PATIENCES * site.patienceNs;
+    boolean isUndecided = stuckForNs(site.nowNs()) >= UNDECIDED_PATIENCES * site.patienceNs;
     return isUndecided ? Math.max(1, number) : shifts.owed();
   }
 
   /** True if the audit has waited at one request for longer than any reply may take. */
   public boolean isStalled() {
-    return stuckNs <= site.nowNs() - site.lateNs;
+    return stuckForNs(site.nowNs()) >= site.lateNs;
   }
 
   /** True if the server's state at this offset may leave its host. Otherwise the audit hurries. */
@@ -136,11 +151,12 @@ public final class Audit {
   }
 
   public boolean isSound() {
-    return found == null;
+    return !(state instanceof State.Differing);
   }
 
   public @Nullable Verdict verdict() {
-    return stuckNs <= site.nowNs() - VERDICT_PATIENCES * site.patienceNs ? found : null;
+    boolean isDue = stuckForNs(site.nowNs()) >= VERDICT_PATIENCES * site.patienceNs;
+    return isDue && state instanceof State.Differing(_, Verdict found) ? found : null;
   }
 
   public void received(Note.Digests note) {
@@ -172,23 +188,23 @@ public final class Audit {
       hasNews = walk(read, settled.getAsLong());
       marks.store(shifts.owed());
     }
-    if (stuckNs != Long.MAX_VALUE && site.nowNs() >= roundNs(read)) {
+    if (!(state instanceof State.Moving) && site.nowNs() >= roundNs(read)) {
       ask();
     }
     return hasNews ? site.nowNs() : roundNs(read);
   }
 
   private long roundNs(long read) {
-    boolean isWanted = wanted > marks.next || found != null;
+    boolean isWanted = wanted > marks.next || !isSound();
     long lazyNs = ROUND_PATIENCES * site.patienceNs;
     if (!isWanted && read - marks.next < Math.min(BACKLOG_BYTES_MAX, site.setup.logBytes() / 16)) {
       return askedNs + lazyNs;
     }
-    if (stuckNs == Long.MAX_VALUE || number > askedUpTo) {
+    if (state instanceof State.Moving || number > askedUpTo) {
       return askedNs;
     }
     return askedNs
-        + Math.clamp((askedNs - stuckNs) / 4, site.patienceNs / (isWanted ? 20 : 4), lazyNs);
+        + Math.clamp(stuckForNs(askedNs) / 4, site.patienceNs / (isWanted ? 20 : 4), lazyNs);
   }
 
   /** A round asks for twice as much as the last one has used, so a stuck audit costs little. */
@@ -210,7 +226,7 @@ public final class Audit {
       }
       LogEntry entry = log.entryAt(offset);
       if (entry == null || !passes(offset, entry, offset < settled)) {
-        stuckNs = Math.min(stuckNs, site.nowNs());
+        state = state instanceof State.Moving ? new State.Waiting(site.nowNs()) : state;
         return false;
       }
       moveTo(offset + entry.length());
@@ -230,8 +246,16 @@ public final class Audit {
       return true;
     }
     number = request.number();
-    boolean wasFound = found != null;
-    found = null;
+    return passes(request, isRetry, isSettled);
+  }
+
+  private boolean passes(Request request, boolean isRetry, boolean isSettled) {
+    long offset = request.offset();
+    long differsNs = site.nowNs();
+    if (state instanceof State.Differing(long sinceNs, _)) {
+      differsNs = sinceNs;
+      state = new State.Waiting(sinceNs);
+    }
     Tally tally = fetch.tally(views.at(offset), number, host, report -> report.hasRun(offset));
     ReplyDigest own = digests.of(number, host);
     ReplyDigest chosen = tally.chosen();
@@ -243,8 +267,8 @@ public final class Audit {
     // Links may have lost different datagrams of a longer reply.
     boolean mayBePart = !site.isStepped && digests.merged(number).datagrams() > own.datagrams();
     if (outcome == Outcome.DIFFERS && !mayBePart && (isSure || !mayBeShifted(request))) {
-      found = new Verdict(request, isSure, views.at(offset).isAll() && hasOriginal(chosen));
-      stuckNs = wasFound ? stuckNs : site.nowNs();
+      boolean hasOriginal = views.at(offset).isAll() && hasOriginal(chosen);
+      state = new State.Differing(differsNs, new Verdict(request, isSure, hasOriginal));
       return false;
     }
     // A replay may yet give a majority to another host's reply, which a retry would then get.
