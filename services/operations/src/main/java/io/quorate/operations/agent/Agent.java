@@ -7,6 +7,7 @@ import io.quorate.fabric.machines.Founding;
 import io.quorate.fabric.machines.MachineReport;
 import io.quorate.fabric.machines.Roster;
 import io.quorate.openflow.OpenFlowException;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.StoredKeys;
 import io.quorate.operations.machine.AgentRequest;
 import io.quorate.operations.machine.MachineRequest;
@@ -118,13 +119,13 @@ public final class Agent {
           new Peers(
               options.fabric().name(), options.part(), options.keys(), new Requests(), logger);
     } catch (UncheckedIOException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           e.getMessage()
               + "; stop the other agent, or choose another port with \"underlay: {control-port:"
               + " N}\"",
           e);
     } catch (IllegalArgumentException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           e.getMessage()
               + "; give --keys the directory that `quorate live keys` made for "
               + options.part().name(),
@@ -143,7 +144,7 @@ public final class Agent {
   private void requireNoOtherLogs() {
     String[] logs = RunFile.SWITCHES.in(files.runDirectory()).toFile().list();
     if (logs != null && logs.length > 0 && !Files.exists(files.file("state.json"))) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "%s holds data that this machine does not know as its own; move that folder away"
               .formatted(files.runDirectory()));
     }
@@ -161,7 +162,7 @@ public final class Agent {
               : Optional.of("machines");
     }
     if (key.isPresent() || (isOtherMachine && hasSameMachines)) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "%s holds the logs of another fabric file or machine, and \"%s\" cannot change; write that key as in %s. `quorate live down %s --delete-data` would delete the data on all machines"
               .formatted(
                   files.runDirectory(),
@@ -171,8 +172,8 @@ public final class Agent {
     }
   }
 
-  private TopologyException unwritable(IOException e) {
-    return new TopologyException(
+  private OperationFailure unwritable(IOException e) {
+    return new OperationFailure(
         "cannot use %s: %s; run as root, and check the disk"
             .formatted(files.runDirectory(), FileErrors.of(files.runDirectory(), e)),
         e);
@@ -232,10 +233,9 @@ public final class Agent {
       synchronized (roster) {
         roster
             .refusal()
-            .ifPresent(
-                why -> {
-                  throw new TopologyException(why);
-                });
+            .ifPresent(why -> {
+              throw new OperationFailure(why);
+            });
       }
       MachineRequest.Succeed order = succession;
       if (kept.founding() == null && order != null) {
@@ -390,7 +390,7 @@ public final class Agent {
 
   private Record ask(String switchName, SwitchRequest request) {
     if (!options.part().has(switchName)) {
-      throw new TopologyException("it does not run " + Printable.quoted(switchName));
+      throw new OperationFailure("it does not run " + Printable.quoted(switchName));
     }
     Class<? extends Record> answerType =
         switch (request) {
@@ -425,14 +425,13 @@ public final class Agent {
     public void apply(PeerRequest request) {
       KeptPart.Built built = kept.built();
       if (built != null && options.part().has(request.switchName())) {
-        changes.execute(
-            () -> {
-              try {
-                built.switches().apply(request);
-              } catch (RuntimeException e) {
-                logger.accept("cannot redirect " + request.switchName() + ": " + e.getMessage());
-              }
-            });
+        changes.execute(() -> {
+          try {
+            built.switches().apply(request);
+          } catch (RuntimeException e) {
+            logger.accept("cannot redirect " + request.switchName() + ": " + e.getMessage());
+          }
+        });
       }
     }
 
@@ -471,7 +470,7 @@ public final class Agent {
     private Record succeed(MachineRequest.Succeed order) {
       var _ = options.launch(order.requestId()); // A wrong one must not be stored.
       if (order.succession().sequences().size() != options.fabric().services().size()) {
-        throw new TopologyException("the fabric has another number of services");
+        throw new OperationFailure("the fabric has another number of services");
       }
       Record done = canSucceed(order.founding());
       succession = order;
@@ -482,7 +481,7 @@ public final class Agent {
       synchronized (roster) {
         String objection = roster.objectionToSucceeding(founding);
         if (!objection.isEmpty()) {
-          throw new TopologyException(objection);
+          throw new OperationFailure(objection);
         }
       }
       return new ControlSocket.Done();

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.base.json.JsonText;
-import io.quorate.ovs.topology.TopologyException;
+import io.quorate.operations.OperationFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -61,7 +61,7 @@ final class AgentPages implements AutoCloseable {
       pages.server.start();
       return pages;
     } catch (IOException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "cannot listen on %s:%s: %s; give --metrics another address"
               .formatted(address.getHostString(), address.getPort(), e.getMessage()),
           e);

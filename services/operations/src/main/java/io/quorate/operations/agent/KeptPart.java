@@ -1,6 +1,7 @@
 package io.quorate.operations.agent;
 
 import io.quorate.fabric.machines.Founding;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.DataFiles;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
@@ -16,7 +17,6 @@ import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunUser;
 import io.quorate.ovs.topology.Shell;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ final class KeptPart {
   Built requireBuilt() {
     Built now = built;
     if (now == null) {
-      throw new TopologyException("its part is not built; `quorate live status` says why");
+      throw new OperationFailure("its part is not built; `quorate live status` says why");
     }
     return now;
   }
@@ -222,11 +222,10 @@ final class KeptPart {
   synchronized Record execute(MachineRequest.OfRun request) throws IOException {
     Built now = requireBuilt();
     if (run != null && request.run() != runId) {
-      throw new TopologyException(
-          "another `quorate live run` is using it; wait for that to finish");
+      throw new OperationFailure("another `quorate live run` is using it; wait for that to finish");
     }
     if (request.run() == endedRunId) {
-      throw new TopologyException("that run has ended");
+      throw new OperationFailure("that run has ended");
     }
     runId = request.run();
     heard(runId);

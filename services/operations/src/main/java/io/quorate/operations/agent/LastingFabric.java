@@ -4,6 +4,7 @@ import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.hosts.driver.RestartOrder;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.WatchdogProcess;
 import io.quorate.operations.plan.DataPlan;
@@ -34,7 +35,7 @@ import java.util.function.Consumer;
 public record LastingFabric(DataFolder data) {
 
   /** The fabric is stopped, but the servers' files have not replaced its log. */
-  public static final class FilesNotStored extends TopologyException {
+  public static final class FilesNotStored extends OperationFailure {
     private static final long serialVersionUID = 1;
 
     FilesNotStored(String message) {
@@ -71,7 +72,7 @@ public record LastingFabric(DataFolder data) {
     }
     Optional<Path> former = data.runDirectory();
     if (former.filter(each -> new WatchdogProcess(each).isRunning()).isPresent()) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "%s is in use by the fabric in %s; `quorate live down --data %s` stops that fabric"
               .formatted(data.path(), former.orElseThrow(), data.path()));
     }
@@ -84,7 +85,7 @@ public record LastingFabric(DataFolder data) {
     }
     former.ifPresent(each -> end(each, PacketLogs::requireReplay));
     if (LiveFabric.isOne(directory)) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "another live fabric is called "
               + fabric.name()
               + "; `quorate live status` shows that fabric");

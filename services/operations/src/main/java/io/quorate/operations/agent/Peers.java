@@ -6,11 +6,11 @@ import io.quorate.fabric.Machine;
 import io.quorate.fabric.Machines;
 import io.quorate.fabric.machines.MachineReport;
 import io.quorate.fabric.machines.Part;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.machine.AgentRequest;
 import io.quorate.operations.machine.MachineKeys;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.ovs.switchprocess.PeerRequest;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.trunk.PeerListener;
 import io.quorate.trunk.PeerStats;
 import io.quorate.trunk.Receiver;
@@ -184,7 +184,7 @@ final class Peers implements AutoCloseable {
     try {
       return call.answer().join();
     } catch (CompletionException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           machine + ": " + Objects.requireNonNull(e.getCause()).getMessage(), e);
     }
   }
@@ -216,7 +216,7 @@ final class Peers implements AutoCloseable {
   private void returned(Return result) {
     Pending call = pending.remove(result.id());
     if (call != null && result.refused()) {
-      call.answer().completeExceptionally(new TopologyException(result.text()));
+      call.answer().completeExceptionally(new OperationFailure(result.text()));
     } else if (call != null) {
       call.answer()
           .complete(
@@ -242,12 +242,11 @@ final class Peers implements AutoCloseable {
 
     @Override
     public void down(int peer, String reason) {
-      pending.forEach(
-          (id, call) -> {
-            if (call.peer() == peer) {
-              abandon(id, reason);
-            }
-          });
+      pending.forEach((id, call) -> {
+        if (call.peer() == peer) {
+          abandon(id, reason);
+        }
+      });
       listener.changed();
     }
   }

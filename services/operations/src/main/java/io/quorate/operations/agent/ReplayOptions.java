@@ -3,11 +3,11 @@ package io.quorate.operations.agent;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.json.JsonText;
 import io.quorate.hosts.driver.HostSetup;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AgentFiles;
-import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
@@ -43,18 +43,17 @@ record ReplayOptions(Map<String, String> words) {
   /** Throws if this machine's servers have run with other options. */
   void requireSameAsStored(AgentFiles files) {
     Map<String, String> stored = files.read(FILE, ReplayOptions.class).orElse(this).words();
-    words.forEach(
-        (option, now) -> {
-          String was = stored.getOrDefault(option, "");
-          if (!DataFolder.areSameWords(was, now)) {
-            throw new TopologyException(
-                "%s differs from the first start of %s, so the replay could differ; start the machine %s. For another server, begin a new fabric, with a backup as --files"
-                    .formatted(
-                        option,
-                        files.runDirectory(),
-                        was.isEmpty() ? "without " + option : "with " + was));
-          }
-        });
+    words.forEach((option, now) -> {
+      String was = stored.getOrDefault(option, "");
+      if (!DataFolder.areSameWords(was, now)) {
+        throw new OperationFailure(
+            "%s differs from the first start of %s, so the replay could differ; start the machine %s. For another server, begin a new fabric, with a backup as --files"
+                .formatted(
+                    option,
+                    files.runDirectory(),
+                    was.isEmpty() ? "without " + option : "with " + was));
+      }
+    });
   }
 
   /** Call once the machine's servers are in step, so that a mistyped command is never stored. */

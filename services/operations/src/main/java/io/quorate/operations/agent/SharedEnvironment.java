@@ -2,6 +2,7 @@ package io.quorate.operations.agent;
 
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.machine.AgentRequest;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.operations.server.FirstEnvironment;
@@ -29,7 +30,7 @@ record SharedEnvironment(AgentOptions options, Peers peers) {
   FirstEnvironment.Offer offer() throws IOException {
     String server = options.launch().server();
     if (server == null || options.keys() == null) {
-      throw new TopologyException("it shares no environment without --server and --keys");
+      throw new OperationFailure("it shares no environment without --server and --keys");
     }
     return ownOffer(server);
   }

@@ -4,6 +4,7 @@ import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.WatchdogProcess;
 import io.quorate.operations.service.LiveFabrics;
@@ -54,7 +55,7 @@ public final class Watchdog {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(metrics);
     } catch (IOException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "cannot listen on %s:%s: %s; give --metrics another address"
               .formatted(metrics.getHostString(), metrics.getPort(), e.getMessage()),
           e);

@@ -3,6 +3,7 @@ package io.quorate.operations.data;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.hosts.driver.Upkeep;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.plan.DataPlan;
 import io.quorate.operations.plan.FileStep;
 import io.quorate.operations.plan.FolderMark;
@@ -10,7 +11,6 @@ import io.quorate.operations.plan.Holdings;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
-import io.quorate.ovs.topology.TopologyException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -165,7 +165,7 @@ public record DataFiles(Path root) {
   public DataPlan.Start accept(DataPlan.Decision decision) {
     return switch (decision) {
       case DataPlan.Start start -> start;
-      case DataPlan.Refused(DataPlan.Refusal why) -> throw new TopologyException(words(why));
+      case DataPlan.Refused(DataPlan.Refusal why) -> throw new OperationFailure(words(why));
     };
   }
 

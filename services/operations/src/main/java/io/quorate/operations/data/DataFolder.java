@@ -10,6 +10,7 @@ import io.quorate.base.json.JsonText;
 import io.quorate.base.text.ShellWord;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.plan.DataPlan;
 import io.quorate.operations.plan.Holdings;
 import io.quorate.ovs.server.HostOptions;
@@ -22,7 +23,6 @@ import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunFiles;
 import io.quorate.ovs.topology.Shell;
-import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -107,10 +107,9 @@ public record DataFolder(Path path) {
         "data-" + UUID.nameUUIDFromBytes(path.toString().getBytes(StandardCharsets.UTF_8));
     FileLocks.Held held =
         FileLocks.attempt(name)
-            .orElseThrow(
-                () ->
-                    new TopologyException(
-                        path + " is in use by another command; wait for that command to finish"));
+            .orElseThrow(() ->
+                new OperationFailure(
+                    path + " is in use by another command; wait for that command to finish"));
     return () -> {
       held.remove();
       held.close();
@@ -147,7 +146,7 @@ public record DataFolder(Path path) {
    */
   public DataPlan.Start plan(Fabric fabric, Map<String, String> options, HostOptions hosts) {
     if (new AgentFiles(path).exist()) {
-      throw new TopologyException(
+      throw new OperationFailure(
           path
               + " holds a part of a fabric on several machines; use `quorate live join`, or give --data another folder");
     }
@@ -175,7 +174,7 @@ public record DataFolder(Path path) {
     Path description = RunFile.DESCRIPTION.in(path);
     Optional<String> key = StoredKeys.firstChanged(FabricFile.read(description), fabric);
     if (key.isPresent()) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "%s holds the data of another fabric file, and \"%s\" cannot change; write that key as in %s%s"
               .formatted(path, key.get(), description, orBeginAnew()));
     }
@@ -183,22 +182,21 @@ public record DataFolder(Path path) {
         isRestart
             && !areOtherRecipes(
                 stored.getOrDefault("--server", ""), options.getOrDefault("--server", ""));
-    options.forEach(
-        (option, now) -> {
-          String was = stored.getOrDefault(option, "");
-          if (!areSameWords(was, now) && !(restarts && OF_ONE_START.contains(option))) {
-            throw new TopologyException(
-                "%s differs from the first start of %s, so the replay could differ; start the fabric %s%s%s"
-                    .formatted(
-                        option,
-                        path,
-                        was.isEmpty() ? "without " + option : "with " + was,
-                        OF_ONE_START.contains(option)
-                            ? ". With --data-in-files, the option may change after `live down`"
-                            : "",
-                        orBeginAnew()));
-          }
-        });
+    options.forEach((option, now) -> {
+      String was = stored.getOrDefault(option, "");
+      if (!areSameWords(was, now) && !(restarts && OF_ONE_START.contains(option))) {
+        throw new OperationFailure(
+            "%s differs from the first start of %s, so the replay could differ; start the fabric %s%s%s"
+                .formatted(
+                    option,
+                    path,
+                    was.isEmpty() ? "without " + option : "with " + was,
+                    OF_ONE_START.contains(option)
+                        ? ". With --data-in-files, the option may change after `live down`"
+                        : "",
+                    orBeginAnew()));
+      }
+    });
   }
 
   private String orBeginAnew() {
@@ -229,13 +227,13 @@ public record DataFolder(Path path) {
     try {
       JsonObject fields = JsonText.read(file);
       if (fields.number("format") != FORMAT && fields.number("format") != FORMAT_WITH_RESTARTS) {
-        throw new TopologyException(
+        throw new OperationFailure(
             "%s has format %s, but this version reads formats up to %s; use the version that wrote the folder"
                 .formatted(path, fields.number("format"), FORMAT_WITH_RESTARTS));
       }
       return JsonRecords.of(Manifest.class, fields);
     } catch (IOException | IllegalArgumentException | ArithmeticException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           file + " cannot be read: " + e.getMessage() + "; check the disk for errors", e);
     }
   }
@@ -246,17 +244,16 @@ public record DataFolder(Path path) {
    * @param options the words that were given for each option; empty for an option that was left out
    */
   public void begin(DataPlan.Start start, Fabric fabric, Map<String, String> options) {
-    attempt(
-        () -> {
-          if (path.startsWith(named(AgentFiles.root()).path())) {
-            RunFiles.makeOpen(AgentFiles.root()); // Other fabrics' processes pass through it.
-          }
-          Files.createDirectories(path);
-          makePrivate();
-          files().apply(start.steps());
-          JsonText.write(path.resolve(MANIFEST), new Manifest(FORMAT, options));
-          describe(fabric);
-        });
+    attempt(() -> {
+      if (path.startsWith(named(AgentFiles.root()).path())) {
+        RunFiles.makeOpen(AgentFiles.root()); // Other fabrics' processes pass through it.
+      }
+      Files.createDirectories(path);
+      makePrivate();
+      files().apply(start.steps());
+      JsonText.write(path.resolve(MANIFEST), new Manifest(FORMAT, options));
+      describe(fabric);
+    });
   }
 
   /**
@@ -269,15 +266,14 @@ public record DataFolder(Path path) {
         new Manifest(
             mayRestart ? FORMAT_WITH_RESTARTS : stored.format(),
             Files.exists(restartMark(path)) ? options : stored.options());
-    attempt(
-        () -> {
-          if (!next.equals(stored)) {
-            AtomicFile.replaceDurably(path.resolve(MANIFEST), JsonText.write(next));
-          }
-          if (!Files.readString(RunFile.DESCRIPTION.in(path)).equals(FabricFile.write(fabric))) {
-            describe(fabric);
-          }
-        });
+    attempt(() -> {
+      if (!next.equals(stored)) {
+        AtomicFile.replaceDurably(path.resolve(MANIFEST), JsonText.write(next));
+      }
+      if (!Files.readString(RunFile.DESCRIPTION.in(path)).equals(FabricFile.write(fabric))) {
+        describe(fabric);
+      }
+    });
   }
 
   /**
@@ -317,11 +313,10 @@ public record DataFolder(Path path) {
   /** Makes the files of the first start durable. No switch process may run before this call. */
   public void finish() {
     new Shell(path).run("sync", "--file-system", path.toString());
-    attempt(
-        () -> {
-          Files.delete(path.resolve(UNFINISHED));
-          FileTrees.sync(path);
-        });
+    attempt(() -> {
+      Files.delete(path.resolve(UNFINISHED));
+      FileTrees.sync(path);
+    });
   }
 
   /** True if the disk of this folder has room for the files of starting processes. */
@@ -332,27 +327,25 @@ public record DataFolder(Path path) {
   /** The fabric that is built next in this run directory keeps its files here. */
   public void attach(Path runDirectory) {
     if (!hasRoomToStart(path)) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the disk of "
               + path
               + " is full, but no data is lost; make room, and run the same command again");
     }
-    attempt(
-        () -> {
-          makePrivate();
-          Files.deleteIfExists(path.resolve(RUNNING));
-          Files.createSymbolicLink(path.resolve(RUNNING), runDirectory);
-          DataMounts.attach(path, runDirectory);
-        });
+    attempt(() -> {
+      makePrivate();
+      Files.deleteIfExists(path.resolve(RUNNING));
+      Files.createSymbolicLink(path.resolve(RUNNING), runDirectory);
+      DataMounts.attach(path, runDirectory);
+    });
   }
 
   /** Deletes the data of a stopped fabric. Other people's files stay, and so does a mount point. */
   public void delete() {
-    attempt(
-        () -> {
-          files().apply(DataPlan.erase(holdings()));
-          var _ = path.toFile().delete();
-        });
+    attempt(() -> {
+      files().apply(DataPlan.erase(holdings()));
+      var _ = path.toFile().delete();
+    });
   }
 
   /**
@@ -374,8 +367,8 @@ public record DataFolder(Path path) {
     }
   }
 
-  private TopologyException unusable(IOException e) {
-    return new TopologyException(
+  private OperationFailure unusable(IOException e) {
+    return new OperationFailure(
         "cannot use %s: %s; check the path and its disk".formatted(path, FileErrors.of(path, e)),
         e);
   }

@@ -1,10 +1,10 @@
 package io.quorate.operations.data;
 
 import io.quorate.base.disk.AtomicFile;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ public record WatchdogProcess(Path runDirectory) {
         "the watchdog does not start",
         () -> isRunning() || !process.isAlive());
     if (!isRunning()) {
-      throw new TopologyException("the watchdog has ended; see logs/" + NAME + ".log");
+      throw new OperationFailure("the watchdog has ended; see logs/" + NAME + ".log");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.operations.join;
 
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
 import java.nio.file.Files;
@@ -76,7 +77,7 @@ public final class SwitchJoin {
 
   private Joined run(JoinOptions options) {
     if (!Files.exists(socket)) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "there is no " + socket + "; start Open vSwitch, or name another --ovs-rundir");
     }
     String version = setting("next_cfg");
@@ -100,7 +101,7 @@ public final class SwitchJoin {
       String error = get("Interface", each, "error");
       if (!error.isEmpty()
           || (each.equals(bridge) && get("Bridge", each, "datapath_id").isEmpty())) {
-        throw new TopologyException(
+        throw new OperationFailure(
             "%s does not work: %s; see the log of ovs-vswitchd"
                 .formatted(each, first(error, "there is no datapath " + datapath)));
       }
@@ -116,19 +117,18 @@ public final class SwitchJoin {
     }
     Map<String, String> controllers = controllers(bridge);
     boolean isClaimed = !get("Bridge", bridge, STORE).isEmpty();
-    controllers.forEach(
-        (target, uuid) -> {
-          if (!isOurs(uuid)) {
-            throw inUse(bridge, "another controller, " + target);
-          }
-        });
+    controllers.forEach((target, uuid) -> {
+      if (!isOurs(uuid)) {
+        throw inUse(bridge, "another controller, " + target);
+      }
+    });
     if (controllers.isEmpty() && !isClaimed && hasFlows(bridge)) {
       throw inUse(bridge, "flows that another program may need");
     }
   }
 
-  private static TopologyException inUse(String bridge, String what) {
-    return new TopologyException(
+  private static OperationFailure inUse(String bridge, String what) {
+    return new OperationFailure(
         "bridge %s has %s; name another --bridge, or add --accept-loss to take it and delete its flows"
             .formatted(bridge, what));
   }
@@ -148,7 +148,7 @@ public final class SwitchJoin {
             "dump-flows",
             "unix:" + socket.resolveSibling(bridge + ".mgmt"));
     if (dump.exit() != 0) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the flows of bridge " + bridge + " cannot be read; is ovs-vswitchd running?");
     }
     return dump.output().lines().map(String::strip).anyMatch(each -> !each.equals(LEARNING));
@@ -175,7 +175,7 @@ public final class SwitchJoin {
       add("add-br", bridge);
       add("set", "Bridge", bridge, "datapath_type=" + datapath);
     } else if (!first(wanted, datapath).equals(datapath)) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "bridge %s has the datapath %s; leave out --datapath, or delete the bridge"
               .formatted(bridge, datapath));
     }
@@ -198,7 +198,7 @@ public final class SwitchJoin {
     }
     String[] words = run("ip", "-o", "-4", "address", "show", "to", address).split("\\s+", -1);
     if (words.length < 2) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "no interface has the address "
               + address
               + "; give --tunnel-ip an address of this machine");
@@ -208,7 +208,7 @@ public final class SwitchJoin {
     }
     String device = words[1];
     if (!get("Interface", device, "type").equals("internal")) {
-      throw new TopologyException(
+      throw new OperationFailure(
           ("the userspace datapath cannot send tunnels from %s; add it to a bridge of its own, and"
                   + " move %s to that bridge (docs/built-on/controller-switches.md)")
               .formatted(device, address));
@@ -218,7 +218,7 @@ public final class SwitchJoin {
     for (String each : vsctl("list-ifaces", underlay).lines().toList()) {
       if (get("Interface", each, "type").isEmpty()
           && !run("ip", "-o", "link", "show", each).contains("NOARP")) {
-        throw new TopologyException(
+        throw new OperationFailure(
             "%s answers ARP for %s too; run ip link set %1$s arp off".formatted(each, address));
       }
     }
@@ -245,14 +245,13 @@ public final class SwitchJoin {
     }
     Map<String, String> controllers = new LinkedHashMap<>();
     controllers(bridge)
-        .forEach(
-            (target, uuid) -> {
-              if (isOurs(uuid)) {
-                controllers.put(target, uuid);
-              } else {
-                add("remove", "Bridge", bridge, "controller", uuid);
-              }
-            });
+        .forEach((target, uuid) -> {
+          if (isOurs(uuid)) {
+            controllers.put(target, uuid);
+          } else {
+            add("remove", "Bridge", bridge, "controller", uuid);
+          }
+        });
     Map<String, String> managers = managers(MARK);
     // Earlier releases allowed a second.
     for (String table : List.of("Controller", "Manager")) {
@@ -270,7 +269,7 @@ public final class SwitchJoin {
         files != null || managers.keySet().stream().anyMatch(each -> each.contains("ssl:"));
     for (JoinOptions.Peer each : peers) {
       if (!tls && !each.host().isLoopbackAddress()) {
-        throw new TopologyException(
+        throw new OperationFailure(
             each.host().getHostAddress()
                 + " is not a loopback address, so it needs TLS; give --certificate, --key and"
                 + " --trust");
@@ -290,7 +289,7 @@ public final class SwitchJoin {
     List<String> paths = new ArrayList<>();
     for (Path each : List.of(files.key(), files.certificate(), files.trust())) {
       if (!Files.isRegularFile(each)) {
-        throw new TopologyException(each + " is not a file; name one in PEM format");
+        throw new OperationFailure(each + " is not a file; name one in PEM format");
       }
       paths.add(each.toAbsolutePath().normalize().toString());
     }
@@ -303,12 +302,11 @@ public final class SwitchJoin {
   /** Brings a column to the wanted targets, and leaves the rows that it has for them. */
   private void replace(
       List<String> column, String table, Map<String, String> have, List<String> wanted) {
-    have.forEach(
-        (target, uuid) -> {
-          if (!wanted.contains(target)) {
-            add("remove", column.get(0), column.get(1), column.get(2), uuid);
-          }
-        });
+    have.forEach((target, uuid) -> {
+      if (!wanted.contains(target)) {
+        add("remove", column.get(0), column.get(1), column.get(2), uuid);
+      }
+    });
     for (String target :
         wanted.stream().distinct().filter(each -> !have.containsKey(each)).toList()) {
       String id = "@row" + transaction.size();
@@ -350,7 +348,7 @@ public final class SwitchJoin {
     command.addAll(List.of(arguments));
     Shell.Outcome outcome = shell.attempt("", command.toArray(String[]::new));
     if (outcome.exit() != 0) {
-      throw new TopologyException(
+      throw new OperationFailure(
           outcome.output().contains("Alarm clock")
               ? "Open vSwitch has not answered within 20 s; is ovs-vswitchd running?"
               : outcome.output().lines().findFirst().orElse("ovs-vsctl has failed"));

@@ -6,6 +6,7 @@ import io.quorate.base.text.Printable;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Machines;
 import io.quorate.fabric.machines.Part;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.switchprocess.SwitchRequest;
@@ -93,7 +94,7 @@ public final class JoinedFabric implements SwitchProcesses {
           relayed.sentNs(),
           relayed.receivedNs());
     } catch (IllegalArgumentException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the answer of " + machine + " is malformed: " + e.getMessage(), e);
     }
   }
@@ -102,9 +103,9 @@ public final class JoinedFabric implements SwitchProcesses {
     try (ControlSocket.Client client = ControlSocket.Client.connect(files.socket())) {
       return client.send(request, answerType, TIMEOUT);
     } catch (ControlSocket.Refusal e) {
-      throw new TopologyException(Printable.line(String.valueOf(e.getMessage())), e);
+      throw new OperationFailure(Printable.line(String.valueOf(e.getMessage())), e);
     } catch (IOException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the agent of %s on this machine does not answer; run this as root, and keep `quorate live join` running"
               .formatted(fabric.name()),
           e);

@@ -16,6 +16,7 @@ import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.fabric.tally.SwitchTally;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.operations.machine.MachineRequest.TellClients;
@@ -120,7 +121,7 @@ final class HeldMachines implements LiveOperators.Switches, AutoCloseable {
     long untilNs = System.nanoTime() + PATIENCE.toNanos();
     while (!machine.look()) {
       if (System.nanoTime() - untilNs > 0) {
-        throw new TopologyException(
+        throw new OperationFailure(
             machine.machine().name()
                 + " has not come back within ten minutes; `quorate live status` says why");
       }
@@ -275,7 +276,7 @@ final class HeldMachines implements LiveOperators.Switches, AutoCloseable {
         FileTrees.delete(folder);
       }
     } catch (IOException e) {
-      throw new TopologyException("cannot write into " + scratch + ": " + e.getMessage(), e);
+      throw new OperationFailure("cannot write into " + scratch + ": " + e.getMessage(), e);
     }
     if (all.size() != names.size()) {
       logger.accept("the flow counters could not be read; the machines' agents have logged why");

@@ -21,6 +21,7 @@ import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.fabric.verdict.JudgedHistory;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.ovs.replay.RecordingClocks;
@@ -44,7 +45,6 @@ import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.RunFile;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ public final class MachineRun implements AutoCloseable {
     this.progress = new GroupProgress(joined, operators);
     List<String> problems = joined.survey().problems();
     if (!problems.isEmpty()) {
-      throw new TopologyException(Printable.line(problems.getFirst()));
+      throw new OperationFailure(Printable.line(problems.getFirst()));
     }
   }
 
@@ -120,10 +120,9 @@ public final class MachineRun implements AutoCloseable {
           "--service", "is not supported on several machines", "give `live join` a --server");
     }
     if (fabric.hosts().stream()
-        .noneMatch(
-            host ->
-                host.role() == Host.Role.CLIENT
-                    && joined.machines().running(host.name()).isPresent())) {
+        .noneMatch(host ->
+            host.role() == Host.Role.CLIENT
+                && joined.machines().running(host.name()).isPresent())) {
       throw BadFile.whole(
           fabric.name(), "has only clients outside the fabric", "add one without an interface");
     }
@@ -132,7 +131,7 @@ public final class MachineRun implements AutoCloseable {
         LINK_TIMEOUT,
         "the links between the machines",
         () -> joined.survey().linksDown().isEmpty())) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "nothing was run or erased, because these links are down: %s; `quorate doctor` may say why"
               .formatted(String.join(", ", joined.survey().linksDown())));
     }
@@ -146,9 +145,8 @@ public final class MachineRun implements AutoCloseable {
           "give `live join` the option --tcp");
     }
     machines.watches().stream()
-        .filter(
-            each ->
-                machines.hosts(each).stream().anyMatch(host -> host.role() == Host.Role.SERVICE))
+        .filter(each ->
+            machines.hosts(each).stream().anyMatch(host -> host.role() == Host.Role.SERVICE))
         .forEach(each -> scenario.requireServer(each.last().server()));
     if (used) {
       logger.accept("restarting the processes of all machines with empty logs");
@@ -165,7 +163,7 @@ public final class MachineRun implements AutoCloseable {
       LiveResult result = run(scenario, player, directory.draft(), budget, cancelled);
       return directory.finish(LiveRunDirectory.Heading.of(scenario).with(result.faults()), result);
     } catch (IOException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "cannot write into " + directory.draft() + ": " + e.getMessage(), e);
     }
   }
@@ -249,9 +247,8 @@ public final class MachineRun implements AutoCloseable {
   /** The connections that broke, on this machine's clock. */
   private List<BrokenConnection> breaks(LiveLoad load, Map<MachineWatch, RemoteClock> clocks) {
     Map<String, RemoteClock> ofHosts = new TreeMap<>();
-    clocks.forEach(
-        (machine, clock) ->
-            machines.hosts(machine).forEach(host -> ofHosts.put(host.name(), clock)));
+    clocks.forEach((machine, clock) ->
+        machines.hosts(machine).forEach(host -> ofHosts.put(host.name(), clock)));
     List<BrokenConnection> all = new ArrayList<>();
     for (BrokenConnection each : load.breaks()) {
       RemoteClock clock = Objects.requireNonNull(ofHosts.get(each.host()));
@@ -288,10 +285,9 @@ public final class MachineRun implements AutoCloseable {
   private List<WidenedHistory.Recorded> recorded(
       Path directory, int serviceIndex, Map<MachineWatch, RemoteClock> clocks) {
     List<WidenedHistory.Recorded> all = new ArrayList<>();
-    clocks.forEach(
-        (machine, clock) ->
-            LiveLoad.histories(machines.hosts(machine), directory.resolve("clients"), serviceIndex)
-                .forEach(history -> all.add(new WidenedHistory.Recorded(history, clock))));
+    clocks.forEach((machine, clock) ->
+        LiveLoad.histories(machines.hosts(machine), directory.resolve("clients"), serviceIndex)
+            .forEach(history -> all.add(new WidenedHistory.Recorded(history, clock))));
     return all;
   }
 

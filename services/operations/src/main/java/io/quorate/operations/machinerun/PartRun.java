@@ -8,6 +8,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.tally.FlowsFile;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.operations.machine.MachineRequest.TellClients.Step;
 import io.quorate.ovs.host.ClientStatus;
@@ -22,7 +23,6 @@ import io.quorate.ovs.run.RunFaults;
 import io.quorate.ovs.switchprocess.UnusedMark;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -122,7 +122,7 @@ public final class PartRun implements AutoCloseable {
 
   private List<ClientStatus> tellClients(Step step) {
     if (clients == null) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the history of its clients is lost, because it restarted or was cut off for a minute;"
               + " repeat the run");
     }

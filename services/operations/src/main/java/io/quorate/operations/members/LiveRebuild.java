@@ -9,6 +9,7 @@ import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.node.log.LogIdentity;
 import io.quorate.node.log.LogOptions;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.NewLogs;
 import io.quorate.ovs.server.ServerRequest;
@@ -17,7 +18,6 @@ import io.quorate.ovs.switchprocess.MappedRegisters;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.topology.LiveFabric;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.store.StoreRecord.Checkpoint;
 import java.io.IOException;
@@ -114,7 +114,7 @@ public final class LiveRebuild {
   private void restart(Host host) {
     String failure = new ServerRequest.Restart(host.name()).send(runDirectory);
     if (!failure.isEmpty()) {
-      throw new TopologyException(host.name() + " cannot be restarted: " + failure);
+      throw new OperationFailure(host.name() + " cannot be restarted: " + failure);
     }
   }
 

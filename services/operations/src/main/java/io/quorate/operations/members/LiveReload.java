@@ -6,6 +6,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Routes;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.host.DhcpClients;
 import io.quorate.ovs.launch.ControllerProcess;
 import io.quorate.ovs.launch.UserFlowCheck;
@@ -14,7 +15,6 @@ import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.Rewiring;
 import io.quorate.ovs.topology.RunFile;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +91,7 @@ public final class LiveReload {
         Files.delete(candidate);
       }
     } catch (IOException e) {
-      throw new TopologyException("cannot write " + candidate + ": " + e.getMessage(), e);
+      throw new OperationFailure("cannot write " + candidate + ": " + e.getMessage(), e);
     }
   }
 

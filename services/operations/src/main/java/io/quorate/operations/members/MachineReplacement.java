@@ -5,13 +5,13 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.machines.Founding;
 import io.quorate.fabric.machines.Part;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.Succession;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.ovs.run.MemberView;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import io.quorate.trunk.socket.ControlSocket;
 import java.time.Duration;
@@ -63,7 +63,7 @@ public final class MachineReplacement {
     MachineRequest.Origin.Answer origin = origin(joined.self());
     Founding founding = origin.founding();
     if (founding == null) {
-      throw new TopologyException(
+      throw new OperationFailure(
           joined.self() + " has no files of the fabric; run this on a machine that serves");
     }
     // Whatever can refuse the replacement is asked before a group is changed.
@@ -85,7 +85,7 @@ public final class MachineReplacement {
       for (String each : members.own(group)) {
         InstanceStatus status = joined.status(each).instance(members.groups().indexOf(group));
         if (status.lacksLog()) {
-          throw new TopologyException(
+          throw new OperationFailure(
               "%s is not empty, but %s lacks its state; stop the machine, move its folder of this fabric away, start it, and run this again"
                   .formatted(machine, each));
         }
@@ -134,7 +134,7 @@ public final class MachineReplacement {
               .sequence());
     }
     if (generation > Succession.GENERATION_MAX) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the groups have been changed more than %s times; build the fabric anew"
               .formatted(Succession.GENERATION_MAX));
     }

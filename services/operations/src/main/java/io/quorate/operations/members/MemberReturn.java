@@ -5,6 +5,7 @@ import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.fault.Change;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.plan.Participants;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.run.LiveOperators;
 import io.quorate.ovs.run.MemberView;
@@ -93,10 +94,9 @@ final class MemberReturn {
     Configuration now = leader(group).newest();
     Configuration wanted = group.initial();
     return own(group).stream()
-        .filter(
-            each ->
-                !now.isMember(group.node(each))
-                    || (wanted.isAcceptor(group.node(each)) && !now.isAcceptor(group.node(each))))
+        .filter(each ->
+            !now.isMember(group.node(each))
+                || (wanted.isAcceptor(group.node(each)) && !now.isAcceptor(group.node(each))))
         .toList();
   }
 
@@ -142,7 +142,7 @@ final class MemberReturn {
               return operators.pending().isEmpty();
             });
     if (!isSettled || operators.anyWasImpossible()) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the group was not changed; see `quorate live status`, and run this command again");
     }
   }

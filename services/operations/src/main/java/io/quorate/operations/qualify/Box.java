@@ -4,10 +4,10 @@ import io.quorate.base.disk.FileTrees;
 import io.quorate.base.text.Printable;
 import io.quorate.hosts.process.LibraryLines;
 import io.quorate.hosts.process.PreloadedLibrary;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.server.Confinement;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.topology.SystemPrograms;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -88,10 +88,10 @@ final class Box implements AutoCloseable {
       this.process = builder.start();
       this.answers = process.inputReader(StandardCharsets.UTF_8);
       if (answers.readLine() == null) {
-        throw new TopologyException("cannot start a command: " + lastWords());
+        throw new OperationFailure("cannot start a command: " + lastWords());
       }
     } catch (IOException e) {
-      throw new TopologyException("cannot start a command: " + e.getMessage(), e);
+      throw new OperationFailure("cannot start a command: " + e.getMessage(), e);
     }
   }
 
@@ -108,7 +108,7 @@ final class Box implements AutoCloseable {
       process.getOutputStream().write('\n');
       process.getOutputStream().flush();
     } catch (IOException e) {
-      throw new TopologyException("a namespace has ended: " + lastWords(), e);
+      throw new OperationFailure("a namespace has ended: " + lastWords(), e);
     }
   }
 
@@ -120,7 +120,7 @@ final class Box implements AutoCloseable {
       }
       return exitCode;
     } catch (IOException e) {
-      throw new TopologyException("a namespace has ended: " + lastWords(), e);
+      throw new OperationFailure("a namespace has ended: " + lastWords(), e);
     }
   }
 
@@ -177,7 +177,7 @@ final class Box implements AutoCloseable {
             new InputStreamReader(Files.newInputStream(output), StandardCharsets.UTF_8))) {
       return choice.apply(text.lines());
     } catch (IOException e) {
-      throw new TopologyException("cannot read " + output + ": " + e.getMessage(), e);
+      throw new OperationFailure("cannot read " + output + ": " + e.getMessage(), e);
     }
   }
 

@@ -10,6 +10,7 @@ import io.quorate.hosts.qualify.LabFailure;
 import io.quorate.hosts.qualify.Qualification;
 import io.quorate.hosts.qualify.Recording;
 import io.quorate.hosts.qualify.Verdict;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
@@ -76,7 +77,7 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
 
   public static RealLab of(Subject subject) {
     if (!Enclosure.isInside() && !subject.isDeterministic()) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "comparing plain copies needs iproute2, and namespaces, which this machine may allow only to"
               + " root; with --deterministic or --tcp, qualify needs neither");
     }
@@ -173,7 +174,7 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
   /** Servers that give up root's rights must still reach their folders in it. */
   synchronized Path directory() {
     if (isClosed) {
-      throw new TopologyException("interrupted");
+      throw new OperationFailure("interrupted");
     }
     try {
       if (directory == null) {
@@ -182,7 +183,7 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
       }
       return directory;
     } catch (IOException e) {
-      throw new TopologyException("cannot make a temporary folder: " + e.getMessage(), e);
+      throw new OperationFailure("cannot make a temporary folder: " + e.getMessage(), e);
     }
   }
 
@@ -194,7 +195,7 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
       }
       return Files.setAttribute(Files.createDirectory(folder), "unix:mode", LIKE_TMP);
     } catch (IOException e) {
-      throw new TopologyException("cannot empty " + folder + ": " + e.getMessage(), e);
+      throw new OperationFailure("cannot empty " + folder + ": " + e.getMessage(), e);
     }
   }
 
@@ -209,7 +210,7 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
         FileTrees.delete(directory);
       }
     } catch (IOException e) {
-      throw new TopologyException("cannot remove " + directory + ": " + e.getMessage(), e);
+      throw new OperationFailure("cannot remove " + directory + ": " + e.getMessage(), e);
     }
   }
 }

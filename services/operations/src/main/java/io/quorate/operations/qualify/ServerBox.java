@@ -4,7 +4,7 @@ import io.quorate.base.unit.TimeUnits;
 import io.quorate.hosts.process.LibraryLines;
 import io.quorate.hosts.process.StartOptions;
 import io.quorate.hosts.qualify.LabFailure;
-import io.quorate.ovs.topology.TopologyException;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.topology.Wait;
 import java.util.List;
 import java.util.Locale;
@@ -37,20 +37,19 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
                 lab.subject.port()));
     // A server may open its sockets for UDP and TCP at different times.
     long patienceEndNs = lab.nowNs() + lab.startLimitNs() / 2;
-    awaitStart(
-        () -> {
-          Wait.sleep(LOOK_MS);
-          if (lab.nowNs() > patienceEndNs
-              && has(socket, isTcp ? "udp" : "tcp")
-              && !has(socket, wanted)) {
-            throw new LabFailure(
-                LabFailure.Kind.NO_START,
-                isTcp
-                    ? "the server listens only on UDP; leave out --tcp"
-                    : "the server listens only on TCP; add --tcp");
-          }
-          return has(socket, wanted);
-        });
+    awaitStart(() -> {
+      Wait.sleep(LOOK_MS);
+      if (lab.nowNs() > patienceEndNs
+          && has(socket, isTcp ? "udp" : "tcp")
+          && !has(socket, wanted)) {
+        throw new LabFailure(
+            LabFailure.Kind.NO_START,
+            isTcp
+                ? "the server listens only on UDP; leave out --tcp"
+                : "the server listens only on TCP; add --tcp");
+      }
+      return has(socket, wanted);
+    });
     for (int idle = 0, looks = 0; idle < IDLE_LOOKS && looks < BUSY_LOOKS_MAX; looks++) {
       Wait.sleep(LOOK_MS);
       idle = box.isIdle() ? idle + 1 : 0;
@@ -93,7 +92,7 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
     Integer code = box.exitCode();
     if (code != null) {
       if (words().startsWith(LibraryLines.FAILED_SET_UP)) {
-        throw new TopologyException(words());
+        throw new OperationFailure(words());
       }
       throw new LabFailure(
           otherwise,

@@ -8,7 +8,7 @@ import io.quorate.hosts.site.Payloads;
 import io.quorate.hosts.step.StepReport.Datagram;
 import io.quorate.hosts.stream.Segment;
 import io.quorate.hosts.stream.StreamEdge;
-import io.quorate.ovs.topology.TopologyException;
+import io.quorate.operations.OperationFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
@@ -69,7 +69,7 @@ final class ServiceSockets implements StreamEdge.Output, AutoCloseable {
       var _ = udpSocket(port);
     } catch (IOException e) {
       close();
-      throw new TopologyException(
+      throw new OperationFailure(
           "cannot use port %s of this machine (%s), which forbids namespaces; give --port a free port above 1023"
               .formatted(port, e.getMessage()),
           e);

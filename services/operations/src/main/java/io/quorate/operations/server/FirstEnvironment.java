@@ -5,11 +5,11 @@ import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.hosts.process.ProcessLimits;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.SystemPrograms;
-import io.quorate.ovs.topology.TopologyException;
 import java.io.File;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -126,7 +126,7 @@ public record FirstEnvironment(Path runDirectory) {
     for (String name : List.of("REDISCLI_AUTH", "PGPASSWORD", "MYSQL_PWD", "SHARED_SECRET")) {
       String own = System.getenv(name);
       if (first != null && own != null && !own.equals(first.variables().get(name))) {
-        throw new TopologyException(
+        throw new OperationFailure(
             "the servers take their environment from another machine, whose $%s differs; give all machines the same password"
                 .formatted(name));
       }
@@ -228,12 +228,11 @@ public record FirstEnvironment(Path runDirectory) {
     // corrupt a value that is not valid text.
     first
         .variables()
-        .forEach(
-            (name, value) -> {
-              if (!value.equals(variables.get(name))) {
-                variables.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!value.equals(variables.get(name))) {
+            variables.put(name, value);
+          }
+        });
     File folder = new File(first.folder());
     server.directory(folder.isDirectory() ? folder : null);
     return withProgramFrom(folder, command);
@@ -310,7 +309,7 @@ public record FirstEnvironment(Path runDirectory) {
     try {
       return Files.exists(file()) ? JsonRecords.of(Stored.class, JsonText.read(file())) : null;
     } catch (IOException | IllegalArgumentException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "%s cannot be read: %s; restore the file, or delete it to use the present environment"
               .formatted(file(), e.getMessage()),
           e);

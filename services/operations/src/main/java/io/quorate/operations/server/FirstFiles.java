@@ -1,9 +1,9 @@
 package io.quorate.operations.server;
 
 import io.quorate.base.disk.AtomicFile;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
-import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -155,7 +155,7 @@ public record FirstFiles(Path runDirectory, @Nullable Path given) {
     return target.toString();
   }
 
-  private TopologyException unfit(String why) {
-    return new TopologyException("--files " + (given == null ? copy() : given) + ": " + why);
+  private OperationFailure unfit(String why) {
+    return new OperationFailure("--files " + (given == null ? copy() : given) + ": " + why);
   }
 }

@@ -1,7 +1,7 @@
 package io.quorate.operations.server;
 
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.plan.FolderVote;
-import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -45,7 +45,7 @@ public final class FolderListing {
   /** Null until all files have been read. Throws if one cannot be read. */
   @Nullable Page page(int from) {
     if (files.isCompletedExceptionally()) {
-      throw new TopologyException(String.valueOf(files.exceptionNow().getMessage()));
+      throw new OperationFailure(String.valueOf(files.exceptionNow().getMessage()));
     }
     if (!files.isDone()) {
       return null;

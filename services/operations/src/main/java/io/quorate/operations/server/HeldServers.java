@@ -1,12 +1,12 @@
 package io.quorate.operations.server;
 
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.ServerFolder;
 import io.quorate.operations.plan.FolderMark;
 import io.quorate.operations.plan.Holdings;
 import io.quorate.operations.plan.Rescue;
 import io.quorate.ovs.server.ServedHost;
 import io.quorate.ovs.server.ServerRequest;
-import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -48,7 +48,7 @@ public final class HeldServers {
         Answer.class,
         answer -> answer,
         why -> {
-          throw new TopologyException(why);
+          throw new OperationFailure(why);
         });
   }
 
@@ -88,12 +88,11 @@ public final class HeldServers {
     return new Answer(
         folder
             .best()
-            .map(
-                best ->
-                    new Rescue.Folder(
-                        folder.host(),
-                        best.mark(),
-                        isAlive && best.folder().equals(Holdings.present(folder.host()))))
+            .map(best ->
+                new Rescue.Folder(
+                    folder.host(),
+                    best.mark(),
+                    isAlive && best.folder().equals(Holdings.present(folder.host()))))
             .orElse(null),
         null);
   }
@@ -101,7 +100,7 @@ public final class HeldServers {
   private FolderListing.@Nullable Page page(ServerRequest.ForRestart request) {
     FolderListing listing = listings.get(request.host());
     if (listing == null) {
-      throw new TopologyException("its files are not being listed");
+      throw new OperationFailure("its files are not being listed");
     }
     FolderListing.Page page = listing.page(Math.toIntExact(request.number()));
     if (page != null && page.isLast()) {
@@ -114,7 +113,7 @@ public final class HeldServers {
   private static void finish(ServedHost host, UserServer user) throws IOException {
     long bestStep = user.folder().best().map(each -> each.mark().step()).orElse(0L);
     if (!host.kept().isAlive() || user.folder().mark().step() < bestStep) {
-      throw new TopologyException("its server has ended");
+      throw new OperationFailure("its server has ended");
     }
     user.requireRoomForRestart();
     host.kept().setFaults(false, false);
@@ -139,7 +138,7 @@ public final class HeldServers {
   ServedHost chosen() {
     ServedHost host = chosen;
     if (host == null) {
-      throw new TopologyException("no files are chosen");
+      throw new OperationFailure("no files are chosen");
     }
     return host;
   }

@@ -1,6 +1,7 @@
 package io.quorate.operations.server;
 
 import io.quorate.hosts.process.StartOptions;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.ServerFolder;
 import io.quorate.ovs.server.Server;
 import io.quorate.ovs.server.ServerOutput;
@@ -8,7 +9,6 @@ import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,7 +95,7 @@ final class HostCommand implements Server {
     try {
       this.process = builder.start();
     } catch (IOException e) {
-      throw new TopologyException("cannot start sh: " + e.getMessage(), e);
+      throw new OperationFailure("cannot start sh: " + e.getMessage(), e);
     }
   }
 
@@ -105,16 +105,16 @@ final class HostCommand implements Server {
       process.getOutputStream().close();
       if (!process.waitFor(timeout)) {
         kill();
-        throw new TopologyException(what + " did not finish within " + timeout.toSeconds() + " s");
+        throw new OperationFailure(what + " did not finish within " + timeout.toSeconds() + " s");
       }
     } catch (IOException e) {
-      throw new TopologyException(what + ": " + e.getMessage(), e);
+      throw new OperationFailure(what + ": " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new TopologyException(what + " was interrupted", e);
+      throw new OperationFailure(what + " was interrupted", e);
     }
     if (process.exitValue() != 0) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "%s exited with %s: %s".formatted(what, process.exitValue(), lastWords()));
     }
   }
@@ -141,19 +141,19 @@ final class HostCommand implements Server {
       signal("TERM", hasInit ? own : members());
     }
     if (!Wait.atMost(timeout, () -> !process.isAlive() && members().isEmpty())) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the server has not ended within %s s of SIGTERM (its last output: %s); raise %s, or give --shut-down a command that ends it"
               .formatted(timeout.toSeconds(), lastWords(), StartOptions.TIMEOUT_OPTION));
     }
     int code = process.exitValue();
     if (code > SIGNALLED && code <= SIGNALLED + SIGNAL_MAX) {
       if (code != SIGNALLED + SIGTERM) {
-        throw new TopologyException(
+        throw new OperationFailure(
             "the server has crashed as it ended, with signal %s: %s"
                 .formatted(code - SIGNALLED, lastWords()));
       }
     } else if (code != 0 && !mayFail) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the server has exited with %s, so its save has failed (its last output: %s); if that is its normal exit code, start the fabric with --shut-down true"
               .formatted(code, lastWords()));
     }

@@ -4,6 +4,7 @@ import io.quorate.base.disk.FileTrees;
 import io.quorate.hosts.process.PreloadedLibrary;
 import io.quorate.hosts.process.ServerFailure;
 import io.quorate.hosts.step.Revision;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
@@ -85,7 +86,7 @@ public final class ImageScript {
     ImageScript save = new ImageScript("save", work, server, criu);
     if (save.script.getInputStream().read() != '\n') {
       save.completeAndRelease(_ -> {}, work, server);
-      throw new TopologyException("server-image has printed no image");
+      throw new OperationFailure("server-image has printed no image");
     }
     return save;
   }
@@ -125,7 +126,7 @@ public final class ImageScript {
       var _ = script.onExit().join();
     }
     if (script.exitValue() != 0) {
-      throw new TopologyException(
+      throw new OperationFailure(
           reason.join().isEmpty()
               ? "server-image %s has exited with %s".formatted(verb, script.exitValue())
               : reason.join());

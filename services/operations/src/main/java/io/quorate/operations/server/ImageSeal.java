@@ -1,6 +1,6 @@
 package io.quorate.operations.server;
 
-import io.quorate.ovs.topology.TopologyException;
+import io.quorate.operations.OperationFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -65,7 +65,7 @@ final class ImageSeal {
   /** Writes only bytes that are authentic. They are the whole image only if this method returns. */
   void open(InputStream sealed, OutputStream plain) throws IOException {
     if (!Arrays.equals(sealed.readNBytes(FORMAT.length), FORMAT)) {
-      throw new TopologyException("the image is damaged, or a later release has written it");
+      throw new OperationFailure("the image is damaged, or a later release has written it");
     }
     convert(Cipher.DECRYPT_MODE, sealed.readNBytes(RANDOM_BYTES), sealed, plain);
   }
@@ -85,14 +85,14 @@ final class ImageSeal {
       for (long number = 0; length == chunk.length; number++) {
         length = from.readNBytes(chunk, 0, chunk.length);
         if (length < leastBytes) {
-          throw new TopologyException("the image is damaged: its end is missing");
+          throw new OperationFailure("the image is damaged: its end is missing");
         }
         byte[] nonce = ByteBuffer.allocate(NONCE_BYTES).putLong(number).array();
         cipher.init(mode, key, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce));
         to.write(converted, 0, cipher.doFinal(chunk, 0, length, converted));
       }
     } catch (AEADBadTagException e) {
-      throw new TopologyException("the image is damaged, or was sealed with another key", e);
+      throw new OperationFailure("the image is damaged, or was sealed with another key", e);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this Java lacks AES-GCM", e);
     }

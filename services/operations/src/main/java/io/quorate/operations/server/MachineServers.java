@@ -2,6 +2,7 @@ package io.quorate.operations.server;
 
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.hosts.driver.FilesKeeper;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.DataFiles;
 import io.quorate.operations.data.ServerFolder;
 import io.quorate.operations.plan.DataPlan;
@@ -14,7 +15,6 @@ import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.server.UserServers;
 import io.quorate.ovs.topology.Deployment;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -156,12 +156,11 @@ public final class MachineServers implements UserServers {
 
   private static void withServer(ServedHost host, long socket, KeptServer.Work work)
       throws IOException {
-    host.inTurn(
-        () -> {
-          if (!host.kept().withServer(socket, work)) {
-            throw new TopologyException("its server has ended or restarted");
-          }
-        });
+    host.inTurn(() -> {
+      if (!host.kept().withServer(socket, work)) {
+        throw new OperationFailure("its server has ended or restarted");
+      }
+    });
   }
 
   /** This takes time in proportion to the data, so the host's votes do not wait for it. */
@@ -179,7 +178,7 @@ public final class MachineServers implements UserServers {
   private void saveChosen(ServerRequest.SaveFiles save) throws IOException {
     Optional<String> elsewhere = new OutsideFiles(live.runDirectory()).describeWritten();
     if (elsewhere.isPresent()) {
-      throw new TopologyException(elsewhere.orElseThrow());
+      throw new OperationFailure(elsewhere.orElseThrow());
     }
     ServedHost host = held.chosen();
     ServerFolder folder = new ServerFolder(live.runDirectory(), host.port().host().name());
@@ -189,7 +188,7 @@ public final class MachineServers implements UserServers {
   private void backUp(ServedHost host, ServerRequest.Backup backup) throws IOException {
     Path target = backup.link(live.runDirectory()).toRealPath();
     if (host.kept().pid() != backup.server()) {
-      throw new TopologyException("its server has just been restarted; try again");
+      throw new OperationFailure("its server has just been restarted; try again");
     }
     ImageScript.run(_ -> {}, "backup", target, user(backup).finish());
   }

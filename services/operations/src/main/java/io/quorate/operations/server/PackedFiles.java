@@ -1,6 +1,6 @@
 package io.quorate.operations.server;
 
-import io.quorate.ovs.topology.TopologyException;
+import io.quorate.operations.OperationFailure;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -40,7 +40,7 @@ record PackedFiles(SwitchFileAccess files, @Nullable Path sharedKey) {
       ImageScript.run(
           script -> open(point, file, script.getOutputStream()), "unpack-files", folder);
     } catch (IOException e) {
-      throw new TopologyException("cannot unpack " + file + ": " + e.getMessage(), e);
+      throw new OperationFailure("cannot unpack " + file + ": " + e.getMessage(), e);
     }
   }
 

@@ -3,8 +3,8 @@ package io.quorate.operations.server;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.DataFolder;
-import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ public record PreparedRestart(String command, FirstEnvironment.Offer environment
     }
     PreparedRestart former = JsonRecords.of(PreparedRestart.class, JsonText.read(mark));
     if (!former.command.equals(command)) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the former log needs the former server; first stop the fabric, and start it with --server '"
               + former.command
               + "'");

@@ -2,6 +2,7 @@ package io.quorate.operations.server;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.fabric.auth.GroupKey;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
@@ -61,8 +62,7 @@ final class ServerImages {
     }
     String digits = Files.readString(file, StandardCharsets.ISO_8859_1);
     if (!digits.matches("\\p{XDigit}{64}")) {
-      throw new TopologyException(
-          file + " is damaged; restore it, since no image loads without it");
+      throw new OperationFailure(file + " is damaged; restore it, since no image loads without it");
     }
     return new ImageSeal(HexFormat.of().parseHex(digits));
   }
@@ -75,7 +75,7 @@ final class ServerImages {
       taken = ImageScript.save(PrivateFolders.make(saving), server, criu);
     } catch (TopologyException e) {
       PrivateFolders.remove(saving);
-      throw new TopologyException(
+      throw new OperationFailure(
           e.getMessage() + "; the service goes on without this image (docs/run/operate.md#images)",
           e);
     } finally {
@@ -95,7 +95,7 @@ final class ServerImages {
     try (Closeable _ = this::endSave;
         OutputStream to = new SyncedOutput(files.replace(file))) {
       if (taken == null) {
-        throw new TopologyException("the server was restarted during the save");
+        throw new OperationFailure("the server was restarted during the save");
       }
       taken.complete(script -> seal.seal(script.getInputStream(), to));
     } finally {

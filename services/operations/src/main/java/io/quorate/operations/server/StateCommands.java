@@ -1,11 +1,11 @@
 package io.quorate.operations.server;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
-import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -25,31 +25,29 @@ record StateCommands(Deployment live, HostOptions options, SwitchFileAccess file
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   void save(ServicePort host, Path file) {
-    withStateFile(
-        state -> {
-          run("--save", options.save(), host, state);
-          if (!Files.isRegularFile(state)) {
-            throw new TopologyException("--save did not write $STATE_FILE");
-          }
-          try (OutputStream to = Channels.newOutputStream(files.replace(file))) {
-            Files.copy(state, to);
-          }
-        });
+    withStateFile(state -> {
+      run("--save", options.save(), host, state);
+      if (!Files.isRegularFile(state)) {
+        throw new OperationFailure("--save did not write $STATE_FILE");
+      }
+      try (OutputStream to = Channels.newOutputStream(files.replace(file))) {
+        Files.copy(state, to);
+      }
+    });
   }
 
   void load(ServicePort host, Path file) {
-    withStateFile(
-        state -> {
-          try (InputStream from = files.read(file)) {
-            Files.copy(from, state);
-          }
-          run("--load", options.load(), host, state);
-        });
+    withStateFile(state -> {
+      try (InputStream from = files.read(file)) {
+        Files.copy(from, state);
+      }
+      run("--load", options.load(), host, state);
+    });
   }
 
   private void run(String option, @Nullable String command, ServicePort host, Path state) {
     if (command == null) {
-      throw new TopologyException("no " + option + " was given");
+      throw new OperationFailure("no " + option + " was given");
     }
     new HostCommand(live, host, command, Map.of("STATE_FILE", state.toString()))
         .await(option, TIMEOUT);
@@ -68,7 +66,7 @@ record StateCommands(Deployment live, HostOptions options, SwitchFileAccess file
         FileTrees.delete(folder);
       }
     } catch (IOException e) {
-      throw new TopologyException("cannot copy the state: " + e.getMessage(), e);
+      throw new OperationFailure("cannot copy the state: " + e.getMessage(), e);
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.quorate.operations.server;
 
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.topology.RunFile;
-import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -34,17 +34,16 @@ record SwitchFileAccess(Path runDirectory, Consumer<Runnable> asSwitch) {
 
   private FileChannel open(Path file, OpenOption... options) {
     if (!file.normalize().startsWith(RunFile.SWITCHES.in(runDirectory))) {
-      throw new TopologyException(file + " is not a file of a switch process");
+      throw new OperationFailure(file + " is not a file of a switch process");
     }
     CompletableFuture<FileChannel> opened = new CompletableFuture<>();
-    asSwitch.accept(
-        () -> {
-          try {
-            opened.complete(FileChannel.open(file, options));
-          } catch (IOException e) {
-            throw new TopologyException("cannot open the state: " + e.getMessage(), e);
-          }
-        });
+    asSwitch.accept(() -> {
+      try {
+        opened.complete(FileChannel.open(file, options));
+      } catch (IOException e) {
+        throw new OperationFailure("cannot open the state: " + e.getMessage(), e);
+      }
+    });
     return opened.join();
   }
 }

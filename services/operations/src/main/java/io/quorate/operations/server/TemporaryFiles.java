@@ -1,6 +1,6 @@
 package io.quorate.operations.server;
 
-import io.quorate.ovs.topology.TopologyException;
+import io.quorate.operations.OperationFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ final class TemporaryFiles implements AutoCloseable {
             .start();
     output = holder.inputReader(StandardCharsets.UTF_8);
     if (!"held".equals(output.readLine())) {
-      throw new TopologyException("its server has ended");
+      throw new OperationFailure("its server has ended");
     }
   }
 
@@ -55,7 +55,7 @@ final class TemporaryFiles implements AutoCloseable {
     holder.getOutputStream().close();
     String complaints = output.lines().collect(Collectors.joining("; "));
     if (holder.onExit().join().exitValue() != 0) {
-      throw new TopologyException("cannot store the server's temporary files: " + complaints);
+      throw new OperationFailure("cannot store the server's temporary files: " + complaints);
     }
   }
 

@@ -2,6 +2,7 @@ package io.quorate.operations.server;
 
 import io.quorate.hosts.process.PreloadedLibrary;
 import io.quorate.hosts.process.ServerFailure;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.ServerFolder;
 import io.quorate.operations.plan.FolderMark;
 import io.quorate.ovs.server.HostOptions;
@@ -91,9 +92,9 @@ final class UserServer {
       server = started;
       return started;
     } catch (IOException e) {
-      throw new TopologyException("cannot prepare " + folder.path() + ": " + e.getMessage(), e);
+      throw new OperationFailure("cannot prepare " + folder.path() + ": " + e.getMessage(), e);
     } catch (ServerFailure e) {
-      throw new TopologyException(String.valueOf(e.getMessage()), e);
+      throw new OperationFailure(String.valueOf(e.getMessage()), e);
     }
   }
 
@@ -125,7 +126,7 @@ final class UserServer {
   private void requireAllInFolder() {
     Optional<String> elsewhere = outside.describeWritten();
     if (elsewhere.isPresent()) {
-      throw new TopologyException(elsewhere.orElseThrow());
+      throw new OperationFailure(elsewhere.orElseThrow());
     }
   }
 
@@ -155,11 +156,11 @@ final class UserServer {
     }
     requireAllInFolder();
     if (!hasSaved) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the server has saved nothing as it ended, so its data may be only in memory; if $SERVER_DIR has all data, start the fabric with --data-in-files");
     }
     if (!hasData) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the server has written no file since its start, so its data may be only in memory; give --flush a command, or `true` if nothing must be written");
     }
     return folder.path();
@@ -180,7 +181,7 @@ final class UserServer {
             .output()
             .replaceFirst("(?sm).*^(\\d+)\t.*", "$1");
     if (folder.path().toFile().getUsableSpace() < 2 * 1024 * Long.parseLong(kib)) {
-      throw new TopologyException("the disk has no room for two more copies of the files");
+      throw new OperationFailure("the disk has no room for two more copies of the files");
     }
   }
 

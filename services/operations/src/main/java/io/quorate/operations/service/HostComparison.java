@@ -1,6 +1,7 @@
 package io.quorate.operations.service;
 
 import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.plan.FolderVote;
 import io.quorate.operations.server.FolderListing;
 import io.quorate.ovs.launch.PacketLogs;
@@ -92,7 +93,7 @@ final class HostComparison {
                 .map(HostStatus::name)
                 .toList());
     if (folders.isEmpty()) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "no host has had all acknowledged requests; see `quorate live status`");
     }
     FolderVote vote = vote(folders).amongChecked(checked());

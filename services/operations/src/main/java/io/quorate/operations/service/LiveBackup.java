@@ -4,6 +4,7 @@ import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.plan.FolderVote;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.server.ServerRequest;
@@ -12,7 +13,6 @@ import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.SlowWait;
-import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ public final class LiveBackup {
   public static LiveBackup of(@Nullable String fabricName) {
     RunningService service = RunningService.of(fabricName, "a backup");
     if (ServicePort.here(service.live()).isEmpty()) {
-      throw new TopologyException(
+      throw new OperationFailure(
           service.live().fabric().name()
               + " has no service host on this machine; run the command where a server runs");
     }
@@ -71,15 +71,15 @@ public final class LiveBackup {
         FileTrees.delete(draft);
       }
     } catch (IOException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "cannot write %s: %s; run as root, and check the disk"
               .formatted(out, FileErrors.of(out, e)),
           e);
     }
   }
 
-  private static TopologyException refusal(String why) {
-    return new TopologyException("no backup was written: " + why);
+  private static OperationFailure refusal(String why) {
+    return new OperationFailure("no backup was written: " + why);
   }
 
   private HostStatus copyBestHost(Path draft, Consumer<String> logger) throws IOException {
@@ -142,11 +142,10 @@ public final class LiveBackup {
         logs.hosts()
             .filter(each -> vote.fit().contains(each.name()) && local.contains(each.name()))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    refusal(
-                        "no host of this machine is in step and has good files; run the command on the machine of "
-                            + vote.fit().getFirst()));
+            .orElseThrow(() ->
+                refusal(
+                    "no host of this machine is in step and has good files; run the command on the machine of "
+                        + vote.fit().getFirst()));
     InstanceStatus member =
         Objects.requireNonNull(logs.members().get(service.memberOf(source.name())));
     boolean hasReplayFailed =

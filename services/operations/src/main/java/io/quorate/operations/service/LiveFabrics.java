@@ -14,6 +14,7 @@ import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.hosts.process.PreloadedLibrary;
 import io.quorate.hosts.process.ServerFailure;
 import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.LostSwitches;
 import io.quorate.operations.data.WatchdogProcess;
@@ -89,10 +90,9 @@ public final class LiveFabrics {
         .flatMap(Stream::of)
         .filter(each -> RunningFabric.isClosed(each.toPath()))
         .findFirst()
-        .ifPresent(
-            closed -> {
-              throw BadFile.whole(closed.toString(), "is closed to this user", "run as root");
-            });
+        .ifPresent(closed -> {
+          throw BadFile.whole(closed.toString(), "is closed to this user", "run as root");
+        });
   }
 
   /** The running fabric of that name; a {@link BadFile} if there is none. */
@@ -168,10 +168,9 @@ public final class LiveFabrics {
         .flatMap(each -> each.instances().stream())
         .flatMap(each -> each.hosts().stream())
         .filter(each -> each.name().equals(host) && each.state() != HostStatus.State.IN_STEP)
-        .map(
-            each ->
-                "accepting %s, which is %s: %s. Its server may lack writes that clients saw succeed. On a disk, its former server's files stay in servers/%s.last-TIME"
-                    .formatted(host, each.state().words(), each.reason(), host))
+        .map(each ->
+            "accepting %s, which is %s: %s. Its server may lack writes that clients saw succeed. On a disk, its former server's files stay in servers/%s.last-TIME"
+                .formatted(host, each.state().words(), each.reason(), host))
         .toList();
   }
 
@@ -381,7 +380,7 @@ public final class LiveFabrics {
     try {
       FabricProcesses.sharing(live, launch, faults).start();
     } catch (TopologyException e) {
-      throw new TopologyException(e.getMessage() + "; quorate live down removes the fabric", e);
+      throw new OperationFailure(e.getMessage() + "; quorate live down removes the fabric", e);
     }
   }
 
@@ -408,19 +407,18 @@ public final class LiveFabrics {
       lines.addAll(new LiveNetwork(live, _ -> {}).describeHosts());
     }
     DataFolder.of(live.runDirectory())
-        .ifPresent(
-            data -> {
-              lines.add(
-                  "data: %s, on a disk with %s free"
-                      .formatted(
-                          data.path(),
-                          SizeUnits.format(
-                              RunFile.SWITCHES.in(live.runDirectory()).toFile().getUsableSpace())));
-              if (!new WatchdogProcess(live.runDirectory()).isRunning()) {
-                lines.add(
-                    "warning: the watchdog has ended, so no process is restarted; run the same `live up` again");
-              }
-            });
+        .ifPresent(data -> {
+          lines.add(
+              "data: %s, on a disk with %s free"
+                  .formatted(
+                      data.path(),
+                      SizeUnits.format(
+                          RunFile.SWITCHES.in(live.runDirectory()).toFile().getUsableSpace())));
+          if (!new WatchdogProcess(live.runDirectory()).isRunning()) {
+            lines.add(
+                "warning: the watchdog has ended, so no process is restarted; run the same `live up` again");
+          }
+        });
     lines.replaceAll(each -> "  " + each);
     lines.addFirst(
         live.fabric().name()

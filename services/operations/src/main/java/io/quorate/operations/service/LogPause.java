@@ -2,8 +2,8 @@ package io.quorate.operations.service;
 
 import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.hosts.supervision.RestartStatus.Stage;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.switchprocess.SwitchRequest;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -29,7 +29,7 @@ final class LogPause implements AutoCloseable {
   /** Returns when this member's log has paused, and throws if the group does not pause. */
   static LogPause at(String member, RunningService service) {
     if (service.restartAt(member).stage() != Stage.NONE) {
-      throw new TopologyException("a restart or a backup is under way; see `quorate live status`");
+      throw new OperationFailure("a restart or a backup is under way; see `quorate live status`");
     }
     LogPause pause = new LogPause(service, member);
     pause.tell(RestartOrder.PAUSE);
@@ -42,7 +42,7 @@ final class LogPause implements AutoCloseable {
     if (!Wait.atMost(
         ServiceRestart.PATIENCE, () -> service.restartAt(member).stage() == Stage.PAUSED)) {
       pause.close();
-      throw new TopologyException(
+      throw new OperationFailure(
           "the group does not pause for a comparison of the hosts' files; see `quorate live status`");
     }
     return pause;

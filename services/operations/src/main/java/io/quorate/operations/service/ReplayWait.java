@@ -3,10 +3,10 @@ package io.quorate.operations.service;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.report.Line;
 import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.server.HostOptions;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.time.Duration;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ public final class ReplayWait {
     if (!IntStream.range(0, services.size())
         .allMatch(
             at -> services.get(at).hasLeader() && services.get(at).canAnswer(fabrics.get(at)))) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "too few hosts can answer; the fabric stays up with all its files, and `quorate live status` names the cause"
               + (options.ownFiles().holdData()
                   ? ". `quorate live restart` starts the service from the best host's files"
@@ -76,7 +76,7 @@ public final class ReplayWait {
     long patienceNs = Math.max(STALL_NS, startTimeout.toNanos());
     for (; System.nanoTime() - advancedNs < patienceNs; Wait.sleep(PAUSE_MS)) {
       if (!isUp.getAsBoolean()) {
-        throw new TopologyException(
+        throw new OperationFailure(
             "the fabric was stopped during its replay; run the same command again");
       }
       List<PacketLogs> services = PacketLogs.ofAllServices(processes);
@@ -86,10 +86,9 @@ public final class ReplayWait {
       List<HostStatus> waiting =
           services.stream()
               .flatMap(PacketLogs::hostsOfSoundMembers)
-              .filter(
-                  each ->
-                      each.state() != HostStatus.State.IN_STEP
-                          && each.state() != HostStatus.State.NOT_SERVED)
+              .filter(each ->
+                  each.state() != HostStatus.State.IN_STEP
+                      && each.state() != HostStatus.State.NOT_SERVED)
               .toList();
       boolean isOver =
           waiting.stream().allMatch(each -> each.state() == HostStatus.State.KEPT_OUT)

@@ -2,6 +2,7 @@ package io.quorate.operations.service;
 
 import io.quorate.hosts.LogStatus;
 import io.quorate.hosts.supervision.RestartStatus;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.operations.server.HeldServers;
@@ -38,7 +39,7 @@ public record RunningService(Deployment live, SwitchProcesses switches, LaunchOp
             .distinct()
             .toList();
     if (fabricName == null && names.size() != 1) {
-      throw new TopologyException(
+      throw new OperationFailure(
           names.isEmpty()
               ? "no fabric is running; start one with `quorate live up`"
               : String.join(" and ", names) + " are running; choose one with --fabric");
@@ -54,7 +55,7 @@ public record RunningService(Deployment live, SwitchProcesses switches, LaunchOp
         || options.server() == null
         || !options.hosts().isDeterministic()
         || live.fabric().services().size() > 1) {
-      throw new TopologyException(
+      throw new OperationFailure(
           purpose
               + " needs one service, with --server in deterministic mode; use the server's own tools as a client");
     }
@@ -70,7 +71,7 @@ public record RunningService(Deployment live, SwitchProcesses switches, LaunchOp
     LogStatus log = switches.status(member).instance(0).packetLog();
     RestartStatus status = log == null ? null : log.restart();
     if (status == null) {
-      throw new TopologyException(member + " has no packet log yet; see `quorate live status`");
+      throw new OperationFailure(member + " has no packet log yet; see `quorate live status`");
     }
     return status;
   }

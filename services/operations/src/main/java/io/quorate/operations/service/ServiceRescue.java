@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.hosts.supervision.RestartStatus;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.plan.FolderVote;
 import io.quorate.operations.plan.Rescue;
 import io.quorate.operations.plan.RescueWait;
@@ -124,11 +125,11 @@ public final class ServiceRescue {
   private boolean isBeyondHelp(PacketLogs logs) {
     long withRoom = logs.members().values().stream().filter(each -> !each.lacksRoom()).count();
     if (isDiskFull(logs) && 2 * withRoom <= service.live().fabric().group().members().size()) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "the disk is still full, but no data is lost; make room, and run the same command again");
     }
     if (!logs.hasLeader()) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "a restart needs a majority of the members; if their logs are lost, see docs/run/operate.md#when-no-host-comes-back");
     }
     return !isInStep();
@@ -146,22 +147,20 @@ public final class ServiceRescue {
     try {
       Rescue rescue = saveBestServer(survey(), halted, acceptsLoss);
       Rescue.Folder chosen =
-          rescue
-              .choice()
-              .orElseThrow(() -> new TopologyException("no host that answers has files"));
+          rescue.choice().orElseThrow(() -> new OperationFailure("no host that answers has files"));
       Optional<String> failed = service.logs().restarting();
       if (failed.isPresent() && !chosen.mark().isSaved()) {
-        throw new TopologyException(
+        throw new OperationFailure(
             "only the files of the stop have all data; remove the cause, and stop and start the fabric, or use `quorate live restart --cancel`");
       }
       rescue.risks().forEach(logger);
       if (!rescue.risks().isEmpty() && !acceptsLoss) {
-        throw new TopologyException(
+        throw new OperationFailure(
             "a restart from the files of %s may lose data, so all files and the log stay; add --accept-loss to restart anyway"
                 .formatted(chosen.host()));
       }
       if (failed.isPresent() && !restart.cancelAt(failed.get())) {
-        throw new TopologyException("a server has started meanwhile; see `quorate live status`");
+        throw new OperationFailure("a server has started meanwhile; see `quorate live status`");
       }
       restart.keepFormerLog(service.memberOf(chosen.host()), logger);
       var _ = ask(chosen.host(), ForRestart.Step.CHOOSE);

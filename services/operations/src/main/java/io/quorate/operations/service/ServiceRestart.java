@@ -5,6 +5,7 @@ import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.hosts.supervision.RestartStatus;
 import io.quorate.hosts.supervision.RestartStatus.Stage;
+import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.plan.FolderVote;
 import io.quorate.operations.server.FormerLog;
@@ -16,7 +17,6 @@ import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.SlowWait;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ public record ServiceRestart(RunningService service) {
   /** Throws unless the user has declared that the files hold the data. */
   public void requireDataInFiles() {
     if (!service.options().hosts().ownFiles().holdData()) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "a restart would lose data that the server has only in memory; if $SERVER_DIR has all data, start the fabric with --data-in-files (docs/run/operate.md)");
     }
   }
@@ -84,7 +84,7 @@ public record ServiceRestart(RunningService service) {
         logger.accept("the disk has no room to keep the former log");
       }
     } catch (IOException e) {
-      throw new TopologyException(
+      throw new OperationFailure(
           "cannot keep the former log: %s; check the disk".formatted(e.getMessage()), e);
     }
   }
@@ -98,7 +98,7 @@ public record ServiceRestart(RunningService service) {
       vote = comparison.ofServers();
     }
     if (vote.doubt().isPresent() && !acceptsLoss) {
-      throw new TopologyException(
+      throw new OperationFailure(
           vote.doubt().orElseThrow()
               + "; bring all hosts in step, or let `quorate live resync HOST` rebuild a host's files from the log"
               + (isStop ? "" : ". To take the files as they are, add --accept-loss"));
@@ -121,7 +121,7 @@ public record ServiceRestart(RunningService service) {
     RestartStatus before = service.restartAt(source);
     boolean wasUnderWay = before.stage() != Stage.NONE;
     if (wasUnderWay && order != RestartOrder.AT_NEXT_START) {
-      throw new TopologyException("a restart is under way; see `quorate live status`");
+      throw new OperationFailure("a restart is under way; see `quorate live status`");
     }
     if (!wasUnderWay) {
       service.switches().tell(source, new SwitchRequest.RestartServers(order));
@@ -131,7 +131,7 @@ public record ServiceRestart(RunningService service) {
       after = follow(source, order);
     }
     if (after.stage() == Stage.NONE && after.base() == before.base()) {
-      throw new TopologyException(
+      throw new OperationFailure(
           (order == RestartOrder.FROM_CHOSEN_FILES
                   ? "the restart has failed, and all files and the log stay: "
                   : order != RestartOrder.AT_NEXT_START
@@ -157,11 +157,11 @@ public record ServiceRestart(RunningService service) {
       ledNs = service.switches().status(source).instance(0).trusts() > 0 ? nowNs : ledNs;
       storingNs = now.stage() == Stage.STORING ? nowNs : storingNs;
       if (nowNs - ledNs > PATIENCE.toNanos()) {
-        throw new TopologyException(
+        throw new OperationFailure(
             "the group has lost its leader during the restart; see `quorate live status`");
       }
       if (nowNs - storingNs > startNs && cancel()) {
-        throw new TopologyException(
+        throw new OperationFailure(
             "the restart is cancelled, because the new server "
                 + service.options().hosts().start().overdue());
       }
@@ -178,10 +178,9 @@ public record ServiceRestart(RunningService service) {
     if (member == null) {
       return false;
     }
-    UncheckedIo.run(
-        () ->
-            PreparedRestart.undo(
-                service.live().runDirectory(), String.valueOf(service.options().server())));
+    UncheckedIo.run(() ->
+        PreparedRestart.undo(
+            service.live().runDirectory(), String.valueOf(service.options().server())));
     return cancelAt(member);
   }
 
@@ -205,20 +204,18 @@ public record ServiceRestart(RunningService service) {
 
   Optional<String> memberWithHost(HostStatus.State state) {
     return members().entrySet().stream()
-        .filter(
-            each ->
-                each.getValue().trusts() > 0
-                    && !each.getValue().lacksLog()
-                    && each.getValue().hosts().stream().anyMatch(host -> host.state() == state))
+        .filter(each ->
+            each.getValue().trusts() > 0
+                && !each.getValue().lacksLog()
+                && each.getValue().hosts().stream().anyMatch(host -> host.state() == state))
         .map(Map.Entry::getKey)
         .findFirst();
   }
 
   private String memberInStep() {
     return memberWithHost(HostStatus.State.IN_STEP)
-        .orElseThrow(
-            () ->
-                new TopologyException(
-                    "a restart needs a leader, and a host that is in step; see `quorate live status`"));
+        .orElseThrow(() ->
+            new OperationFailure(
+                "a restart needs a leader, and a host that is in step; see `quorate live status`"));
   }
 }
