@@ -12,8 +12,8 @@ public final class BurstTable {
   public static void main(String[] args) {
     System.out.println("| 1,000 commands of 64 bytes at once | round trips | slots |");
     System.out.println("| --- | ---: | ---: |");
-    print("the default settings", Limits.DEFAULT);
-    print("`withBatches()`", ReplicaConfig.of(1, 3).withBatches().limits());
+    print("without batches", Limits.DEFAULT);
+    print("the default settings", ReplicaConfig.of(1, 3).limits());
   }
 
   private static void print(String row, Limits limits) {

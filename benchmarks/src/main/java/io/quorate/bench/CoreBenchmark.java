@@ -81,11 +81,11 @@ public class CoreBenchmark {
     }
   }
 
-  /** The limits of {@link ReplicaConfig#withBatches}, which the manual's host uses. */
+  /** The limits of {@link ReplicaConfig#of}, which have batches. */
   @State(Scope.Thread)
   public static class PresetGroup extends Group<Envelope> {
     public PresetGroup() {
-      super(new MessageTransport.Direct(), ReplicaConfig.of(1, 3).withBatches().limits(), false);
+      super(new MessageTransport.Direct(), ReplicaConfig.of(1, 3).limits(), false);
     }
   }
 

@@ -58,15 +58,15 @@ public final class Table {
               "CoreBenchmark.encodedBatchesAndClients",
               "MicroRaftBenchmark.oneThreadBatches"),
           new Comparison(
-              "withBatches(), handed over / MicroRaft",
+              "defaults, handed over / MicroRaft",
               "CoreBenchmark.preset",
               "MicroRaftBenchmark.oneThread"),
           new Comparison(
-              "one at a time: withBatches() / defaults",
+              "one at a time: defaults / no batches",
               "CoreBenchmark.presetOneAtATime",
               "CoreBenchmark.directOneAtATime"),
           new Comparison(
-              "defaults, handed over / MicroRaft",
+              "no batches, handed over / MicroRaft",
               "CoreBenchmark.direct",
               "MicroRaftBenchmark.oneThread"),
           new Comparison(

@@ -222,7 +222,7 @@ public record ReplicaConfig(
   /**
    * A copy for many concurrent commands. It has lean votes, and commands share slots as {@link
    * Limits#batchValues} says. Neither a lone command nor a full batch waits, until half of the
-   * window is in flight. All members need the same choice. Call it after {@link #withLimits}.
+   * window is in flight. Call it again after {@link #withLimits}.
    */
   public ReplicaConfig withBatches() {
     int slots = Math.max(2, limits.windowSlots() / 2);
@@ -249,7 +249,7 @@ public record ReplicaConfig(
    * Settings for a <b>volatile</b> group: a member that stops forgets everything, and must ask
    * others what it had promised. So a group of three tolerates one such member at a time, and when
    * all stop, all is lost; {@link #durable} makes one that keeps its state. Members 1 to {@code
-   * members}, majority quorums, default timing and limits.
+   * members}, majority quorums, default timing and limits, and {@linkplain #withBatches batches}.
    */
   public static ReplicaConfig of(int self, int members) {
     return of(self, members, Durability.VOLATILE);
@@ -258,7 +258,8 @@ public record ReplicaConfig(
   /**
    * Settings for a durable group: every member stores its state, and all may stop at once. The host
    * must write what {@link Effect.Store} asks for, and begin each member's store with {@link
-   * Bootstrap#newGroup}. Members 1 to {@code members}, majority quorums, default timing and limits.
+   * Bootstrap#newGroup}. Members 1 to {@code members}, majority quorums, default timing and limits,
+   * and {@linkplain #withBatches batches}.
    */
   public static ReplicaConfig durable(int self, int members) {
     return of(self, members, Durability.DURABLE);
@@ -267,6 +268,7 @@ public record ReplicaConfig(
   private static ReplicaConfig of(int self, int members, Durability durability) {
     List<Integer> ids = IntStream.rangeClosed(1, members).boxed().toList();
     Quorums quorums = Quorums.majority(members);
-    return new ReplicaConfig(1, self, ids, 1, quorums, Timing.DEFAULT, Limits.DEFAULT, durability);
+    return new ReplicaConfig(1, self, ids, 1, quorums, Timing.DEFAULT, Limits.DEFAULT, durability)
+        .withBatches();
   }
 }

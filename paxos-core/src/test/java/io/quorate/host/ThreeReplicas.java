@@ -66,7 +66,7 @@ class ThreeReplicas {
 
   /** The same for all members, but for their own number. */
   ReplicaConfig config(int node) {
-    return ReplicaConfig.durable(node, MEMBERS).withBatches();
+    return ReplicaConfig.durable(node, MEMBERS);
   }
 
   private Path file(int node) {
@@ -81,14 +81,13 @@ class ThreeReplicas {
     hosts.put(node, host);
     return Thread.ofPlatform()
         .name("replica-" + node)
-        .start(
-            () -> {
-              try (store) {
-                host.run();
-              } catch (IOException | InterruptedException | RuntimeException e) {
-                System.err.println("replica " + node + " has stopped: " + e);
-              }
-            });
+        .start(() -> {
+          try (store) {
+            host.run();
+          } catch (IOException | InterruptedException | RuntimeException e) {
+            System.err.println("replica " + node + " has stopped: " + e);
+          }
+        });
   }
 
   /** The transport: all are in one program. */

@@ -52,16 +52,15 @@ final class SharedRulesTest {
     Peers peers =
         new Peers(
             all.stream()
-                .map(
-                    node ->
-                        new Replica(
-                            ReplicaConfig.of(node, 4)
-                                .withInitial(first)
-                                .withLimits(Limits.DEFAULT.withSessionsMax(node == 4 ? 2 : 100)),
-                            1,
-                            new KeyValueMachine(),
-                            new SplittableRandom(node),
-                            new Recovered(List.of())))
+                .map(node ->
+                    new Replica(
+                        ReplicaConfig.of(node, 4)
+                            .withInitial(first)
+                            .withLimits(Limits.DEFAULT.withSessionsMax(node == 4 ? 2 : 100)),
+                        1,
+                        new KeyValueMachine(),
+                        new SplittableRandom(node),
+                        new Recovered(List.of())))
                 .toList());
     peers.go(100);
 
@@ -190,6 +189,24 @@ final class SharedRulesTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("different settings");
     assertThat(started(config, stored).nextSlot()).isZero();
+  }
+
+  @Test
+  void aStoreThatWasWrittenWithoutBatchesOpensWithThem() {
+    cluster.stabilize();
+    cluster.propose(1, 7, 1, "kept");
+    cluster.stabilize();
+    cluster.tick(1, 20);
+    cluster.stabilize();
+    cluster.propose(1, 7, 2, "next");
+    cluster.stabilize();
+    ReplicaConfig without = follower.config();
+    assertThat(without.limits().batchValues()).isOne();
+
+    Replica opened = started(without.withBatches(), cluster.stored(3));
+    opened.step(new Event.Ticked(), new Effects());
+
+    assertThat(opened.nextSlot()).isPositive();
   }
 
   private static Replica started(ReplicaConfig config, Recovered stored) {
