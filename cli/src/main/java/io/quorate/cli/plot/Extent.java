@@ -19,13 +19,18 @@ final class Extent {
   private static final int TICKS_MAX = 8;
 
   private final Axis axis;
+  private final boolean isVertical;
   private final boolean isLog;
   private final double least;
   private final double greatest;
   private final boolean hasZeroAmongLogs;
 
-  Extent(Axis axis, List<Range> ranges) {
+  /** The values of a few whole settings, such as 3, 5 and 7 members; otherwise empty. */
+  private final List<Double> settings;
+
+  Extent(Axis axis, List<Range> ranges, boolean isVertical) {
     this.axis = axis;
+    this.isVertical = isVertical;
     this.isLog = axis.scale() == Scale.LOG && axis.categories().isEmpty();
     double[] values =
         ranges.stream()
@@ -38,6 +43,18 @@ final class Extent {
     this.least = seen.getCount() == 0 ? 1 : seen.getMin();
     this.greatest = seen.getCount() == 0 ? 1 : seen.getMax();
     this.hasZeroAmongLogs = seen.getCount() < values.length;
+    List<Double> distinct = DoubleStream.of(values).sorted().distinct().boxed().toList();
+    this.settings =
+        !isVertical && !hasZeroAmongLogs && suitAsTicks(distinct) ? distinct : List.of();
+  }
+
+  private boolean suitAsTicks(List<Double> values) {
+    List<Double> places = values.stream().map(each -> isLog ? StrictMath.log(each) : each).toList();
+    return values.stream().allMatch(each -> each == Math.rint(each) && Math.abs(each) < 10_000)
+        && IntStream.range(1, places.size())
+            .allMatch(at ->
+                (places.get(at) - places.get(at - 1)) * TICKS_MAX
+                    >= places.getLast() - places.getFirst());
   }
 
   /** Whether the value has a place on the axis. */
@@ -51,6 +68,12 @@ final class Extent {
   /** Where to draw a value. One beyond the others, such as infinity, lies on the last of them. */
   double place(double value) {
     return hasZeroAmongLogs && value < least ? zero() : Math.clamp(value, least, greatest);
+  }
+
+  /** A value that the axis includes: 0 if it is linear, and vertical or without a real span. */
+  double anchor() {
+    boolean isPoint = settings.isEmpty() && greatest - least <= Math.abs(greatest) / 1e6;
+    return !isLog && (isVertical || isPoint) ? 0 : least;
   }
 
   /** On a logarithmic axis, 0 lies a little before the first tick. */
@@ -77,6 +100,10 @@ final class Extent {
       scale.put("labels", IntStream.range(0, count).mapToObj(this::category).toList());
     } else if (isLog) {
       addLogTicks(scale);
+    }
+    if (count == 0 && !settings.isEmpty()) {
+      scale.put("breaks", settings);
+      scale.put("labels", settings.stream().map(each -> String.valueOf(each.intValue())).toList());
     }
     return scale;
   }

@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 
 /** A plot's curves as the layers and scales of Lets-Plot. */
 final class Layers {
-  private static final int NAME_CHARS = 32;
+  private static final int NAME_CHARS = 52;
 
   /** Okabe and Ito's palette for colour-blind readers. Neighbours also differ in lightness. */
   private static final List<String> COLOURS =
       List.of("#0072b2", "#e69f00", "#009e73", "#000000", "#cc79a7", "#56b4e9", "#d55e00");
 
-  /** A circle, a square, a triangle, a diamond and a wedge. */
-  private static final List<Double> SHAPES = List.of(21.0, 22.0, 24.0, 23.0, 25.0);
+  /** Lets-Plot's codes of markers, by which twelve curves differ without colour. */
+  private static final List<Integer> SHAPES = List.of(16, 15, 17, 18, 25, 1, 0, 2, 5, 6, 8, 3);
 
   /** Blanks that an invisible last character keeps from being trimmed. */
   private static final String GAP = "\u00a0\u00a0\u2060";
@@ -26,8 +26,11 @@ final class Layers {
   private static final int COVERS_MAX = 3;
   private static final String UNLISTED = "show_legend";
 
-  /** A point that is drawn. Those of one run are joined by a line. */
-  private record Row(Curve curve, int run, int runLength, Point point, long covers) {}
+  /** Points that one line joins, and how many later curves cover all of them. */
+  private record Run(int number, int length, long covers) {}
+
+  /** A point that is drawn. */
+  private record Row(Curve curve, Run run, Point point, long covers) {}
 
   final Extent x;
   final Extent y;
@@ -36,8 +39,8 @@ final class Layers {
 
   Layers(Plot plot) {
     this.plot = plot;
-    this.x = new Extent(plot.x(), plot.shown().map(Point::x).toList());
-    this.y = new Extent(plot.y(), plot.shown().map(Point::y).toList());
+    this.x = new Extent(plot.x(), plot.shown().map(Point::x).toList(), false);
+    this.y = new Extent(plot.y(), plot.shown().map(Point::y).toList(), true);
     for (int index = 0; index < plot.curves().size(); index++) {
       List<Point> run = new ArrayList<>();
       for (Point point : plot.curves().get(index).points()) {
@@ -53,9 +56,10 @@ final class Layers {
 
   /** Moves these points of a curve into the rows. */
   private void addRun(int index, List<Point> run) {
-    int number = rows.size();
+    long covers = run.stream().mapToLong(each -> covers(index, each)).min().orElse(0);
+    Run whole = new Run(rows.size(), run.size(), covers);
     for (Point point : run) {
-      rows.add(new Row(plot.curves().get(index), number, run.size(), point, covers(index, point)));
+      rows.add(new Row(plot.curves().get(index), whole, point, covers(index, point)));
     }
     run.clear();
   }
@@ -75,23 +79,23 @@ final class Layers {
   }
 
   List<Map<String, Object>> layers() {
-    Predicate<Row> isSeries = row -> row.curve.isSeries() && row.runLength > 1;
+    Predicate<Row> isSeries = row -> row.curve.isSeries() && row.run.length > 1;
     Predicate<Row> hasBars = isSeries.negate();
     Map<String, Object> band = Map.of("geom", "ribbon", "alpha", 0.2, "size", 0.0, UNLISTED, false);
     Map<String, Object> bar = Map.of("geom", "linerange", "size", 0.45, UNLISTED, false);
     Map<String, Object> marker = Map.of("geom", "point", "stroke", 0.6);
-    Map<String, Object> hollow =
-        Map.of("geom", "point", "stroke", 0.6, "fill", "#ffffff", UNLISTED, false);
+    Map<String, Object> ring =
+        Map.of("geom", "point", "shape", 1.0, "size", 7.0, "stroke", 0.5, "color", "#000000");
     Map<String, Object> cross =
         Map.of("geom", "point", "shape", 4.0, "size", 6.0, "stroke", 0.8, "color", "#000000");
     return Stream.of(
             origin(),
             layer(band, isSeries, "x ymin ymax group fill"),
-            layer(Map.of("geom", "path", "size", 0.7), _ -> true, "x y group color linetype"),
+            layer(Map.of("geom", "path"), _ -> true, "x y group color linetype width"),
             layer(bar, hasBars.and(row -> row.point.y().hasSpread()), "x ymin ymax color"),
             layer(bar, hasBars.and(row -> row.point.x().hasSpread()), "y xmin xmax color"),
             layer(marker, hasBars.or(is(Mark.FINE).negate()), "x y color fill shape size"),
-            layer(hollow, is(Mark.OVERLOADED), "x y color shape size"),
+            layer(ring, is(Mark.OVERLOADED), "x y"),
             layer(cross, is(Mark.FAILED), "x y"))
         .filter(each -> !each.isEmpty())
         .toList();
@@ -101,19 +105,18 @@ final class Layers {
     return row -> row.point.mark() == mark;
   }
 
-  /** An invisible point, by which a linear y axis includes 0 and an empty plot has axes. */
+  /** An invisible line, by which the axes include their anchors, also without a curve. */
   private Map<String, Object> origin() {
-    double low = plot.y().scale() == Scale.LINEAR ? 0 : y.place(1);
     return new HashMap<>(
         Map.of(
             "geom",
-            "point",
-            "alpha",
-            0.0,
+            "path",
+            "linetype",
+            "blank",
             "tooltips",
             "none",
             "data",
-            Map.of("x", List.of(x.place(1)), "y", List.of(low)),
+            Map.of("x", List.of(x.anchor()), "y", List.of(y.anchor())),
             "mapping",
             Map.of("x", "x", "y", "y")));
   }
@@ -126,7 +129,7 @@ final class Layers {
     Map<String, Object> mapping = new LinkedHashMap<>();
     for (String aesthetic : aesthetics.split(" ", -1)) {
       data.put(aesthetic, own.stream().map(column(aesthetic)).toList());
-      mapping.put(aesthetic, aesthetic);
+      mapping.put(aesthetic.equals("width") ? "size" : aesthetic, aesthetic);
     }
     Map<String, Object> layer = new HashMap<>(style);
     layer.putAll(Map.of("data", data, "mapping", mapping, "sampling", "none", "tooltips", "none"));
@@ -142,8 +145,9 @@ final class Layers {
           case "y" -> y.place(row.point.y().value());
           case "ymin" -> y.place(row.point.y().lower());
           case "ymax" -> y.place(row.point.y().upper());
-          case "group" -> (double) row.run;
-          case "size" -> (row.curve.stroke() == Stroke.PREDICTED ? 1.8 : 2.8) + 2.2 * row.covers;
+          case "group" -> (double) row.run.number;
+          case "width" -> 0.7 + 0.9 * row.run.covers;
+          case "size" -> (row.curve.stroke() == Stroke.PREDICTED ? 2.3 : 3.4) + 2.2 * row.covers;
           case "linetype" -> row.curve.stroke() == Stroke.PREDICTED ? "dashed" : "solid";
           default -> row.curve.name();
         };
@@ -155,7 +159,7 @@ final class Layers {
         y.scale("y", 28),
         byName("color", COLOURS),
         byName("fill", COLOURS),
-        byName("shape", SHAPES),
+        byName("shape", SHAPES.stream().map(Double::valueOf).toList()),
         asGiven("size"),
         asGiven("linetype"));
   }

@@ -38,7 +38,7 @@ final class Notes {
       signs.add("Dashed: predicted.");
     }
     if (plot.shown().anyMatch(each -> each.mark() == Mark.OVERLOADED)) {
-      signs.add("Hollow: overloaded.");
+      signs.add("Circled: overloaded.");
     }
     if (plot.shown().anyMatch(each -> each.mark() == Mark.FAILED)) {
       signs.add("Crossed out: failed.");

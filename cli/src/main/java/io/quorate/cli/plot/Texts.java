@@ -5,10 +5,18 @@ import java.util.regex.Pattern;
 
 /** Prepares users' text for Lets-Plot, which wraps nothing, and reads formulas. */
 final class Texts {
+  private static final int FIRST_WIDE = 0x2e80;
+
   private Texts() {}
 
-  /** Breaks at spaces, and inside a word only if the word alone is too long. */
-  static List<String> lines(String text, int charsMax) {
+  /**
+   * Breaks at spaces, and inside a word only if the word alone is too long. Capitals and Chinese
+   * characters are wide, so a text of those has shorter lines.
+   */
+  static List<String> lines(String text, int usualChars) {
+    long wide =
+        text.codePoints().filter(it -> Character.isUpperCase(it) || it >= FIRST_WIDE).count();
+    int charsMax = 2 * wide > text.length() ? usualChars * 11 / 20 : usualChars;
     return Pattern.compile("\\S.{0,%1$s}(?=\\s|$)|\\S.{%1$s}".formatted(charsMax - 1))
         .matcher(text)
         .results()
@@ -16,8 +24,8 @@ final class Texts {
         .toList();
   }
 
-  static String wrapped(String text, int charsMax) {
-    return String.join("\n", lines(text, charsMax));
+  static String wrapped(String text, int usualChars) {
+    return String.join("\n", lines(text, usualChars));
   }
 
   /** An invisible character keeps a backslash from beginning a formula. */

@@ -29,7 +29,7 @@ final class LegiblePlotsTest {
             || a.top + 3 < sheet.top || a.bottom - 3 > sheet.bottom;
         return texts
             .filter((_, at) => isCut(boxes[at]) || boxes.slice(0, at).some(it => meet(it, boxes[at])))
-            .map(text => `plot ${number}: ${text.textContent}`);
+            .map(text => `plot ${number}: ${text.textContent.trim()}`);
       }).join('; ')
       """;
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
@@ -77,6 +78,13 @@ record Picture(Element root) {
   static Point2D centre(Element circle) {
     return transform(circle)
         .transform(new Point2D.Double(number(circle, "cx"), number(circle, "cy")), null);
+  }
+
+  static List<Point2D> ends(Element line) {
+    return Stream.of("1", "2")
+        .map(end -> new Point2D.Double(number(line, "x" + end), number(line, "y" + end)))
+        .map(each -> transform(line).transform(each, null))
+        .toList();
   }
 
   static List<Point2D> corners(Element path) {

@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,15 +109,12 @@ final class PlotTest {
         Picture.of(plot(linear("x"), linear("y"), new Curve("a", Stroke.MEASURED, List.of(point))));
 
     List<List<Point2D>> bars =
-        picture.inPanel("path", "stroke", LINE).stream()
-            .map(Picture::corners)
-            .filter(each -> each.getFirst().distance(each.getLast()) > 20)
-            .toList();
+        picture.inPanel("line", "stroke", LINE).stream().map(Picture::ends).toList();
     assertThat(bars).hasSize(2);
-    assertAt(picture, bars.getFirst().getFirst(), "10", "3");
-    assertAt(picture, bars.getFirst().getLast(), "50", "3");
-    assertAt(picture, bars.getLast().getFirst(), "20", "2");
-    assertAt(picture, bars.getLast().getLast(), "20", "5");
+    assertAt(picture, bars.getFirst().getFirst(), "20", "2");
+    assertAt(picture, bars.getFirst().getLast(), "20", "5");
+    assertAt(picture, bars.getLast().getFirst(), "10", "3");
+    assertAt(picture, bars.getLast().getLast(), "50", "3");
   }
 
   @Test
@@ -130,8 +127,8 @@ final class PlotTest {
 
     assertAt(
         picture, Picture.centre(picture.inPanel("circle", "fill", MARKER).getFirst()), "0", "0");
-    assertThat(picture.inPanel("path", "stroke", LINE))
-        .flatMap(Picture::corners)
+    assertThat(picture.inPanel("line", "stroke", LINE))
+        .flatMap(Picture::ends)
         .anySatisfy(each -> assertAt(picture, each, "10", "0"));
   }
 
@@ -144,16 +141,16 @@ final class PlotTest {
       delimiter = '|',
       textBlock =
           """
-          LINEAR | 3 5 7 9        | 3 5 7 9                       | 0 2 4 6 8 10
-          LINEAR | 1 2            | 1 2                           | 0 0.5 1 1.5 2
-          LINEAR | 821 821        | 0 200 400 600 800             | 0 200 400 600 800
+          LINEAR | 3 5 7 9        | 3 5 7 9                       | 0 2 4 6 8
+          LINEAR | 1 2            | 1 2                           | 0.0 0.5 1.0 1.5 2.0
+          LINEAR | 821 821        | 821                           | 0 200 400 600 800
           LINEAR | 101 102        | 101 102                       | 0 20 40 60 80 100
           LINEAR | 913 39876      | 0 10,000 20,000 30,000 40,000 | 0 10,000 20,000 30,000 40,000
-          LINEAR | 913 1987654    | 0 500k 1M 1.5M 2M             | 0 500k 1M 1.5M 2M
-          LINEAR | 0.0123 0.3     | 0 0.05 0.1 0.15 0.2 0.25 0.3  | 0 0.05 0.1 0.15 0.2 0.25 0.3
+          LINEAR | 913 1987654    | 0 500,000 1,000,000 1,500,000 2,000,000 | 0 500,000 1,000,000 1,500,000 2,000,000
+          LINEAR | 0.0123 0.3     | 0.00 0.05 0.10 0.15 0.20 0.25 0.30 | 0.00 0.05 0.10 0.15 0.20 0.25 0.30
           LOG    | 0.0123 9.87    | 0.01 0.1 1 10                 | 0.01 0.1 1 10
           LOG    | 0.125 0.25 0.5 | 0.1 0.2 0.5                   | 0.1 0.2 0.5
-          LOG    | 1 4 32 256     | 1 4 32 256                    | 1 10 100
+          LOG    | 1 4 32 256     | 1 4 32 256                    | 1 10 100 1000
           """)
   void ticksAreRoundNumbers(Scale scale, String values, String onX, String onY) {
     double[] numbers =
@@ -206,7 +203,7 @@ final class PlotTest {
     Picture picture = Picture.of(Samples.latency());
 
     assertThat(String.join(" ", picture.texts())).contains(signs);
-    assertThat(picture.inPanel("circle", "fill", "#ffffff")).as("overloaded").hasSize(2);
+    assertThat(picture.inPanel("circle", "stroke", "#000000")).as("overloaded").hasSize(4);
     assertThat(picture.inPanel("line", "stroke", "#000000")).as("two crosses").hasSize(4);
     assertThat(String.join(" ", Picture.of(Samples.members()).texts())).doesNotContain(signs);
   }
@@ -236,13 +233,15 @@ final class PlotTest {
   }
 
   @Test
-  void twelveCurvesHaveTwelveMarkers() {
-    Picture picture = Picture.of(Samples.twelve());
+  void twelveCurvesDifferWithoutColour() {
+    Map<String, Object> shapes =
+        new Layers(Samples.twelve())
+            .scales().stream()
+                .filter(each -> "shape".equals(each.get("aesthetic")))
+                .findFirst()
+                .orElseThrow();
 
-    assertThat(Stream.of("circle", "rect", "path").flatMap(tag -> picture.all(tag).stream()))
-        .map(each -> each.getTagName() + each.getAttribute("fill"))
-        .filteredOn(each -> each.matches("\\w+#(?!ffffff|474747).*"))
-        .satisfies(markers -> assertThat(Set.copyOf(markers)).hasSize(12));
+    assertThat((List<?>) shapes.get("values")).hasSize(12).doesNotHaveDuplicates();
   }
 
   @Test

@@ -33,6 +33,14 @@ final class Samples {
     all.put("numbered", categories(LONG, LONG + " again", "S".repeat(60)));
     all.put("twelve", twelve());
     all.put("long", longTexts());
+    all.put(
+        "chinese",
+        new Plot(
+            "延迟".repeat(30),
+            "延迟".repeat(50),
+            linear("x"),
+            linear("y"),
+            List.of(curve("交换机".repeat(20), 1, 1))));
     all.put("markup", markup());
     all.put("empty", plot(linear("x"), log("y")));
     all.put("one", plot(log("x"), linear("y"), curve("only", 4, 0.3)));
