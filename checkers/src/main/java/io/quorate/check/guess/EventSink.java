@@ -55,6 +55,11 @@ public final class EventSink {
     return new RawEvent(fields);
   }
 
+  /** Whether no field is renamed, so that a parser may pass complete events. */
+  public boolean hasUsualFields() {
+    return fields.isEmpty();
+  }
+
   public String file() {
     return file;
   }
@@ -170,6 +175,12 @@ public final class EventSink {
               Edn.print(raw.value),
               type == EventType.OK ? "returned" : "passed"));
     }
+  }
+
+  /** Takes an event that has only standard fields and needs no interpretation. */
+  public void accept(Event event, long line) {
+    namesProcesses = true;
+    events.take(new SourceEvent(null, Copies.withTime(event, times.toNs(event.timeNs())), line));
   }
 
   /**

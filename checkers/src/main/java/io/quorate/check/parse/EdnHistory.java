@@ -18,12 +18,14 @@ final class EdnHistory {
   private final EdnReader edn;
   private final EventSink sink;
   private final RawEvent raw;
+  private final EdnFastPath fastPath;
 
   EdnHistory(Source source, EventSink sink) {
     this.source = source;
     this.edn = new EdnReader(source);
     this.sink = sink;
     this.raw = sink.newRawEvent();
+    this.fastPath = new EdnFastPath(source, sink);
   }
 
   void read() throws IOException {
@@ -115,6 +117,9 @@ final class EdnHistory {
   }
 
   private void event() throws IOException {
+    if (sink.hasUsualFields() && fastPath.read()) {
+      return;
+    }
     raw.clear(source.line());
     edn.open();
     while (!edn.close('}')) {

@@ -12,10 +12,11 @@ final class Source {
 
   private final String file;
   private Reader reader;
-  private final char[] buffer = new char[BUFFER_CHARS];
+  private final char[] buffer = new char[BUFFER_CHARS + 1];
   private int at;
   private int size;
   private long line = 1;
+  private boolean ended;
 
   Source(String file, Reader reader) {
     this.file = file;
@@ -28,6 +29,8 @@ final class Source {
     line = atLine;
     at = 0;
     size = 0;
+    ended = false;
+    buffer[0] = 0;
   }
 
   int peek() throws IOException {
@@ -54,10 +57,41 @@ final class Source {
     return new MalformedHistory(file, line, reason);
   }
 
-  /** Call when all is read; returns false if the input has ended. */
-  private boolean fillUp() throws IOException {
+  /** Unread characters start at {@link #at} and end with a zero. */
+  char[] buffer() {
+    return buffer;
+  }
+
+  int at() {
+    return at;
+  }
+
+  /** Refills the buffer if fewer than {@code chars} characters are unread. */
+  void readAhead(int chars) throws IOException {
+    if (size - at < chars && !ended) {
+      fillUp();
+    }
+  }
+
+  boolean isEnd(int place) {
+    return place >= size;
+  }
+
+  /** Skips ahead within the buffer; must not cross a newline. */
+  void goTo(int place) {
+    at = place;
+  }
+
+  /** Compacts and refills the buffer; returns false if it is full or the input has ended. */
+  boolean fillUp() throws IOException {
+    int left = size - at;
+    System.arraycopy(buffer, at, buffer, 0, left);
     at = 0;
-    size = Math.max(0, reader.read(buffer));
-    return size > 0;
+    size = left;
+    int got = left < BUFFER_CHARS ? reader.read(buffer, left, BUFFER_CHARS - left) : 0;
+    size += Math.max(0, got);
+    ended = got < 0;
+    buffer[size] = 0;
+    return got > 0;
   }
 }
