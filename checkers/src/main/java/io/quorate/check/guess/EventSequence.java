@@ -1,5 +1,6 @@
 package io.quorate.check.guess;
 
+import io.quorate.check.collect.IntList;
 import io.quorate.check.guess.ReorderBuffer.SourceEvent;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
@@ -8,7 +9,6 @@ import io.quorate.check.history.HistoryBuilder;
 import io.quorate.check.history.MalformedHistory;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
-import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Puts events in the order of their indexes or lines, and remembers the line of each. */
@@ -17,7 +17,7 @@ final class EventSequence {
   private HistoryBuilder builder = new HistoryBuilder();
 
   /** The source line of each appended event. */
-  private IntArrayList lines = new IntArrayList();
+  private IntList lines = new IntList();
 
   /** Null until an event arrives out of order; from then on it holds all events. */
   private @Nullable ReorderBuffer waiting;
@@ -73,11 +73,10 @@ final class EventSequence {
       int invokedAt = event.type() == EventType.INVOKE ? -1 : builder.pendingSince(event.process());
       String problem = builder.append(event);
       if (problem != null) {
-        return problem
-            + (invokedAt < 0 ? "" : " (invoked on line " + lines.getInt(invokedAt) + ")");
+        return problem + (invokedAt < 0 ? "" : " (invoked on line " + lines.get(invokedAt) + ")");
       }
     }
-    lines.addInt((int) arrival.line());
+    lines.add((int) arrival.line());
     if (event.index() == Event.NO_INDEX && unnumberedLine == 0) {
       unnumberedLine = arrival.line();
     }
@@ -92,8 +91,8 @@ final class EventSequence {
         .build()
         .forEachEvent(
             true,
-            event -> arrivals.add(new SourceEvent(null, event, lines.getInt(place[0]++))),
-            note -> arrivals.add(SourceEvent.of(note, lines.getInt(place[0]++))));
+            event -> arrivals.add(new SourceEvent(null, event, lines.get(place[0]++))),
+            note -> arrivals.add(SourceEvent.of(note, lines.get(place[0]++))));
     return arrivals;
   }
 
@@ -104,7 +103,7 @@ final class EventSequence {
     if (arrivals.areCompletions()) {
       order = CompletionsOnly.invoked(order, namesProcesses, file);
     }
-    lines = new IntArrayList();
+    lines = new IntList();
     for (SourceEvent each : order) {
       String problem = append(each);
       if (problem != null) {

@@ -1,5 +1,6 @@
 package io.quorate.check.history;
 
+import io.quorate.check.collect.IntList;
 import io.quorate.check.guess.KeyedValues;
 import io.quorate.check.guess.ValueTypes;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,7 @@ public final class History {
   private final boolean timeTies;
 
   /** The source line of each event, or null if unknown. */
-  private final @Nullable IntArrayList lines;
+  private final @Nullable IntList lines;
 
   /** Variants of this history, one for each unknown field that may be the key. */
   private final List<Rekeyed> rekeyed;
@@ -55,16 +55,16 @@ public final class History {
   /** The name of the model against which this history should be checked; null if none is known. */
   private final @Nullable String model;
 
-  History(HistoryBuilder builder, int[] call, List<Call> calls) {
+  History(HistoryBuilder builder, int[] call, List<Call> calls, boolean takesOver) {
     this.size = builder.operations();
     this.eventCount = builder.eventOf.size();
-    this.process = builder.process.toIntArray();
+    this.process = builder.process.array(takesOver);
     this.call = call;
-    this.invokedAt = builder.invokedAt.toIntArray();
-    this.completedAt = builder.completedAt.toIntArray();
-    this.invokedNs = builder.invokedNs.toLongArray();
-    this.completedNs = builder.completedNs.toLongArray();
-    this.eventOf = builder.eventOf.toIntArray();
+    this.invokedAt = builder.invokedAt.array(takesOver);
+    this.completedAt = builder.completedAt.array(takesOver);
+    this.invokedNs = builder.invokedNs.array(takesOver);
+    this.completedNs = builder.completedNs.array(takesOver);
+    this.eventOf = builder.eventOf.array(takesOver);
     this.indexes = builder.indexes();
     this.positions = builder.positions();
     this.calls = calls;
@@ -102,7 +102,7 @@ public final class History {
       History other,
       List<Call> calls,
       long @Nullable [] positions,
-      @Nullable IntArrayList lines,
+      @Nullable IntList lines,
       List<Rekeyed> rekeyed,
       @Nullable String model) {
     this.size = other.size;
@@ -147,13 +147,14 @@ public final class History {
 
   /** Returns a copy with functions renamed according to the map. */
   public History withFunctions(Map<String, String> names) {
-    return rewritten(call ->
-        new Call(
-            names.getOrDefault(call.f(), call.f()),
-            call.key(),
-            call.input(),
-            call.output(),
-            call.outcome()));
+    return rewritten(
+        call ->
+            new Call(
+                names.getOrDefault(call.f(), call.f()),
+                call.key(),
+                call.input(),
+                call.output(),
+                call.outcome()));
   }
 
   /**
@@ -204,7 +205,7 @@ public final class History {
    *
    * @hidden
    */
-  public History withLines(IntArrayList ofEvents) {
+  public History withLines(IntList ofEvents) {
     return new History(this, calls, positions, ofEvents, rekeyed, model);
   }
 
@@ -236,7 +237,7 @@ public final class History {
    */
   public long lineOf(Call made) {
     int operation = firstOperation(made);
-    return lines == null ? 0 : lines.getInt(Math.max(invokedAt[operation], completedAt[operation]));
+    return lines == null ? 0 : lines.get(Math.max(invokedAt[operation], completedAt[operation]));
   }
 
   /**
@@ -245,7 +246,7 @@ public final class History {
    * @hidden
    */
   public long lineOfInvocation(Call made) {
-    return lines == null ? 0 : lines.getInt(invokedAt[firstOperation(made)]);
+    return lines == null ? 0 : lines.get(invokedAt[firstOperation(made)]);
   }
 
   /**
@@ -254,7 +255,7 @@ public final class History {
    * @hidden
    */
   public long lineOfAnswer(int operation) {
-    return lines == null || completedAt[operation] < 0 ? 0 : lines.getInt(completedAt[operation]);
+    return lines == null || completedAt[operation] < 0 ? 0 : lines.get(completedAt[operation]);
   }
 
   /** Returns a copy with one position (from 0, or {@link Event#NO_POSITION}) per operation. */

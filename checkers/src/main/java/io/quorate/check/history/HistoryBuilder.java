@@ -1,6 +1,8 @@
 package io.quorate.check.history;
 
+import io.quorate.check.collect.IntList;
 import io.quorate.check.collect.Interner;
+import io.quorate.check.collect.LongList;
 import io.quorate.check.guess.Guesses;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,8 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
-import org.agrona.collections.IntArrayList;
-import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Pairs completions with invocations and stores the operations in primitive columns. */
@@ -20,15 +20,15 @@ public final class HistoryBuilder {
   /** Beyond this, positions would no longer fit the encodings of the engines. */
   static final int EVENTS_MAX = 1 << 30;
 
-  final IntArrayList process;
-  final IntArrayList call;
-  final IntArrayList invokedAt;
-  final IntArrayList completedAt;
-  final LongArrayList invokedNs;
-  final LongArrayList completedNs;
+  final IntList process;
+  final IntList call;
+  final IntList invokedAt;
+  final IntList completedAt;
+  final LongList invokedNs;
+  final LongList completedNs;
 
   /** For each event, the operation shifted left with 1 for a completion, or -1 - annotation. */
-  final IntArrayList eventOf;
+  final IntList eventOf;
 
   final CallTable calls = new CallTable();
   final List<Annotation> annotations = new ArrayList<>();
@@ -37,10 +37,10 @@ public final class HistoryBuilder {
   private final PendingCalls pending = new PendingCalls();
 
   /** Null until an operation has a position in the system's own order. */
-  private @Nullable LongArrayList positions;
+  private @Nullable LongList positions;
 
   /** Null while every event's index equals its position in the history. */
-  private @Nullable LongArrayList indexes;
+  private @Nullable LongList indexes;
 
   /** Whether every client event has an index larger than the one before. */
   boolean numbered;
@@ -59,13 +59,13 @@ public final class HistoryBuilder {
 
   /** With room for so many operations. */
   public HistoryBuilder(int operations) {
-    process = new IntArrayList(operations, IntArrayList.DEFAULT_NULL_VALUE);
-    call = new IntArrayList(operations, IntArrayList.DEFAULT_NULL_VALUE);
-    invokedAt = new IntArrayList(operations, IntArrayList.DEFAULT_NULL_VALUE);
-    completedAt = new IntArrayList(operations, IntArrayList.DEFAULT_NULL_VALUE);
-    invokedNs = new LongArrayList(operations, LongArrayList.DEFAULT_NULL_VALUE);
-    completedNs = new LongArrayList(operations, LongArrayList.DEFAULT_NULL_VALUE);
-    eventOf = new IntArrayList(2 * operations, IntArrayList.DEFAULT_NULL_VALUE);
+    process = new IntList(operations);
+    call = new IntList(operations);
+    invokedAt = new IntList(operations);
+    completedAt = new IntList(operations);
+    invokedNs = new LongList(operations);
+    completedNs = new LongList(operations);
+    eventOf = new IntList(2 * operations);
   }
 
   public void setNumbered(boolean numbered) {
@@ -82,25 +82,28 @@ public final class HistoryBuilder {
 
   /** Returns the history so far, in which pending operations have crashed. */
   public History build() {
-    return new History(this, callsWithCrashes(), calls.calls());
+    return new History(this, callsWithCrashes(), calls.calls(), false);
   }
 
-  /** Returns the history of a caller that has paired the events and numbered the calls itself. */
+  /**
+   * Returns the history of a caller that has paired the events and numbered the calls itself. It
+   * takes over the columns, so the builder must not be used again.
+   */
   public History build(List<Call> numbered) {
-    return new History(this, call.toIntArray(), Collections.unmodifiableList(numbered));
+    return new History(this, call.array(true), Collections.unmodifiableList(numbered), true);
   }
 
   /** Appends an invocation without any check, and returns its operation. */
   public int begin(int client, long timeNs, long index) {
     int operation = process.size();
-    process.addInt(client);
-    call.addInt(-1);
-    invokedAt.addInt(eventOf.size());
-    completedAt.addInt(-1);
-    invokedNs.addLong(timeNs);
-    completedNs.addLong(Event.NO_TIME);
+    process.add(client);
+    call.add(-1);
+    invokedAt.add(eventOf.size());
+    completedAt.add(-1);
+    invokedNs.add(timeNs);
+    completedNs.add(Event.NO_TIME);
     appendIndex(index);
-    eventOf.addInt(operation << 1);
+    eventOf.add(operation << 1);
     return operation;
   }
 
@@ -109,14 +112,14 @@ public final class HistoryBuilder {
     if (error != null) {
       errors.put(operation, error);
     }
-    completedAt.setInt(operation, eventOf.size());
-    completedNs.setLong(operation, timeNs);
+    completedAt.set(operation, eventOf.size());
+    completedNs.set(operation, timeNs);
     appendIndex(index);
-    eventOf.addInt(operation << 1 | 1);
+    eventOf.add(operation << 1 | 1);
   }
 
   public void setCall(int operation, int callNumber) {
-    call.setInt(operation, callNumber);
+    call.set(operation, callNumber);
   }
 
   /** Appends the event and returns null, or rejects it and returns the reason. */
@@ -154,7 +157,7 @@ public final class HistoryBuilder {
     long number = index == Event.NO_INDEX ? at : index;
     annotations.add(new Annotation(at, process, type, f, value, timeNs, number));
     appendIndex(index);
-    eventOf.addInt(-annotations.size());
+    eventOf.add(-annotations.size());
   }
 
   public boolean isPending(int client) {
@@ -172,7 +175,7 @@ public final class HistoryBuilder {
   /** Returns the event position of the client's pending invocation, or -1. */
   public int pendingSince(int client) {
     PendingCalls.Pending open = pending.of(client);
-    return open == null ? -1 : invokedAt.getInt(open.operation());
+    return open == null ? -1 : invokedAt.get(open.operation());
   }
 
   private PendingCalls.Pending pendingOf(int client) {
@@ -189,8 +192,8 @@ public final class HistoryBuilder {
 
   public void replaceTimes(LongUnaryOperator correction) {
     for (int operation = 0; operation < operations(); operation++) {
-      invokedNs.setLong(operation, correction.applyAsLong(invokedNs.getLong(operation)));
-      completedNs.setLong(operation, correction.applyAsLong(completedNs.getLong(operation)));
+      invokedNs.set(operation, correction.applyAsLong(invokedNs.get(operation)));
+      completedNs.set(operation, correction.applyAsLong(completedNs.get(operation)));
     }
     annotations.replaceAll(note -> note.withTime(correction.applyAsLong(note.timeNs())));
   }
@@ -226,7 +229,7 @@ public final class HistoryBuilder {
           event.process(), event.f(), open.f());
     }
     String contradiction =
-        Guesses.contradiction(event, open.key(), open.input(), invokedAt.getInt(open.operation()));
+        Guesses.contradiction(event, open.key(), open.input(), invokedAt.get(open.operation()));
     if (contradiction != null) {
       return contradiction;
     }
@@ -258,19 +261,19 @@ public final class HistoryBuilder {
       return;
     }
     if (positions == null) {
-      positions = new LongArrayList();
+      positions = new LongList();
     }
     while (positions.size() <= operation) {
-      positions.addLong(Event.NO_POSITION);
+      positions.add(Event.NO_POSITION);
     }
-    positions.setLong(operation, position);
+    positions.set(operation, position);
   }
 
   long @Nullable [] positions() {
     if (positions == null) {
       return null;
     }
-    long[] all = Arrays.copyOf(positions.toLongArray(), operations());
+    long[] all = Arrays.copyOf(positions.toArray(), operations());
     Arrays.fill(all, positions.size(), all.length, Event.NO_POSITION);
     return all;
   }
@@ -294,21 +297,21 @@ public final class HistoryBuilder {
       if (index == at || index == Event.NO_INDEX) {
         return;
       }
-      indexes = new LongArrayList();
+      indexes = new LongList();
       for (int i = 0; i < at; i++) {
-        indexes.addLong(i);
+        indexes.add(i);
       }
     }
-    indexes.addLong(index == Event.NO_INDEX ? at : index);
+    indexes.add(index == Event.NO_INDEX ? at : index);
   }
 
   long @Nullable [] indexes() {
-    return indexes == null ? null : indexes.toLongArray();
+    return indexes == null ? null : indexes.toArray();
   }
 
   /** Returns each operation's call number, treating pending operations as crashed. */
   private int[] callsWithCrashes() {
-    int[] numbers = call.toIntArray();
+    int[] numbers = call.toArray();
     for (PendingCalls.Pending open : pending.all()) {
       numbers[open.operation()] =
           calls.of(new Call(open.f(), open.key(), open.input(), null, Outcome.INFO));

@@ -1,5 +1,6 @@
 package io.quorate.check.monitor;
 
+import io.quorate.check.collect.IntList;
 import io.quorate.check.engine.DeadEnds;
 import io.quorate.check.history.History;
 import io.quorate.check.history.Operation;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Finds by bisection the first return at which a partition stops being linearizable. */
@@ -60,7 +60,7 @@ final class Counterexample<S> {
   }
 
   private final class Path {
-    private final IntArrayList order = new IntArrayList();
+    private final IntList order = new IntList();
     private final List<Operation> pending = new ArrayList<>();
     private S state = model.init();
 
@@ -89,7 +89,7 @@ final class Counterexample<S> {
         return false;
       }
       state = next;
-      order.addInt(operation.id());
+      order.add(operation.id());
       return true;
     }
 
@@ -103,7 +103,7 @@ final class Counterexample<S> {
 
     DeadEnd deadEnd(int returned) {
       return DeadEnds.of(
-          model, part, returned, new Order(history, order.toIntArray()), state, pending);
+          model, part, returned, new Order(history, order.toArray()), state, pending);
     }
   }
 }

@@ -1,12 +1,12 @@
 package io.quorate.check.monitor;
 
 import io.quorate.check.collect.Indexes;
+import io.quorate.check.collect.IntList;
 import io.quorate.check.model.Move;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.IntPredicate;
-import org.agrona.collections.IntArrayList;
 
 /**
  * Checks a grow-only set or an append-only log in which every element is added at most once.
@@ -52,7 +52,7 @@ final class GrowOnlyMonitor implements Monitor {
 
   private static MonitorResult linearize(Slice slice, int[] addition, int[] reads) {
     Layers layers = new Layers(slice);
-    IntArrayList order = new IntArrayList(slice.size(), IntArrayList.DEFAULT_NULL_VALUE);
+    IntList order = new IntList(slice.size());
     boolean[] placed = new boolean[slice.values];
     Collection<?> previous = List.of();
     for (int read : reads) {
@@ -72,25 +72,25 @@ final class GrowOnlyMonitor implements Monitor {
       }
       addLayers(layers, order, before, elements instanceof List);
       previous = elements;
-      order.addInt(read);
+      order.add(read);
       layers.add(read);
     }
     layers.next();
     for (int op = 0; op < slice.size(); op++) {
       boolean unseen = slice.value(op) != MoveTable.NO_VALUE && !placed[slice.value(op)];
       if (unseen && slice.required(op)) {
-        order.addInt(op);
+        order.add(op);
         layers.add(op);
       }
     }
     return layers.arePossible()
-        ? new MonitorResult.Ordered(order.toIntArray())
+        ? new MonitorResult.Ordered(order.toArray())
         : MonitorResult.IMPOSSIBLE;
   }
 
   /** Orders the additions of elements that no read has seen before; false if one was not added. */
   private static boolean addNew(
-      Slice slice, Collection<?> elements, int[] addition, boolean[] placed, IntArrayList order) {
+      Slice slice, Collection<?> elements, int[] addition, boolean[] placed, IntList order) {
     for (Object element : elements) {
       int value = slice.find(element);
       if (value == MoveTable.NO_VALUE || addition[value] == NONE) {
@@ -98,25 +98,25 @@ final class GrowOnlyMonitor implements Monitor {
       }
       if (!placed[value]) {
         placed[value] = true;
-        order.addInt(addition[value]);
+        order.add(addition[value]);
       }
     }
     return true;
   }
 
   /** New appends get a layer each; new set additions share one, in invocation order. */
-  private static void addLayers(Layers layers, IntArrayList order, int from, boolean ordered) {
+  private static void addLayers(Layers layers, IntList order, int from, boolean ordered) {
     if (from == order.size()) {
       return;
     }
     if (!ordered) {
-      order.subList(from, order.size()).sort(null);
+      order.sortFrom(from);
     }
     for (int i = from; i < order.size(); i++) {
       if (ordered || i == from) {
         layers.next();
       }
-      layers.add(order.getInt(i));
+      layers.add(order.get(i));
     }
     layers.next();
   }

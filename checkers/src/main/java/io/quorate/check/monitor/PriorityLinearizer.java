@@ -1,7 +1,7 @@
 package io.quorate.check.monitor;
 
+import io.quorate.check.collect.IntList;
 import java.util.Arrays;
-import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,33 +148,32 @@ final class PriorityLinearizer implements ContainerMonitor.Linearizer {
 
     /** Merges the takes in the chosen gaps with the puts that must happen earlier. */
     private int[] merge(long[] lonePuts, int lone) {
-      IntArrayList order =
-          new IntArrayList(lifetimes.slice.size(), IntArrayList.DEFAULT_NULL_VALUE);
+      IntList order = new IntList(lifetimes.slice.size());
       int at = 0;
       for (int in = chosen.from(0); in != NONE; in = chosen.from(in + 1)) {
         for (; at < lone && (int) (lonePuts[at] >>> 32) < 2 * in; at++) {
-          order.addInt(lifetimes.put[(int) lonePuts[at]]);
+          order.add(lifetimes.put[(int) lonePuts[at]]);
         }
         for (int entry = firstIn[in]; entry != NONE; entry = following[entry]) {
           add(order, entry);
         }
       }
       for (; at < lone; at++) {
-        order.addInt(lifetimes.put[(int) lonePuts[at]]);
+        order.add(lifetimes.put[(int) lonePuts[at]]);
       }
-      return order.toIntArray();
+      return order.toArray();
     }
 
-    private void add(IntArrayList order, int entry) {
+    private void add(IntList order, int entry) {
       if (entry >= lifetimes.count) {
-        order.addInt(lifetimes.empties[entry - lifetimes.count]);
+        order.add(lifetimes.empties[entry - lifetimes.count]);
         return;
       }
       if (isPutWhereTaken(entry)) {
-        order.addInt(lifetimes.put[entry]);
+        order.add(lifetimes.put[entry]);
       }
       if (lifetimes.take[entry] != NONE) {
-        order.addInt(lifetimes.take[entry]);
+        order.add(lifetimes.take[entry]);
       }
     }
   }

@@ -1,8 +1,8 @@
 package io.quorate.check.monitor;
 
 import io.quorate.check.collect.Indexes;
+import io.quorate.check.collect.IntList;
 import java.util.Arrays;
-import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,8 +140,7 @@ final class QueueLinearizer implements ContainerMonitor.Linearizer {
 
     /** Each put as early as those before it allow, and each take likewise. */
     int[] order() {
-      IntArrayList order =
-          new IntArrayList(lifetimes.slice.size(), IntArrayList.DEFAULT_NULL_VALUE);
+      IntList order = new IntList(lifetimes.slice.size());
       int put = 0;
       int taken = 0;
       int putAt = 0;
@@ -157,21 +156,21 @@ final class QueueLinearizer implements ContainerMonitor.Linearizer {
           addTake(order, line[taken++], takenAt);
         }
       }
-      return order.toIntArray();
+      return order.toArray();
     }
 
-    private void addPut(IntArrayList order, int value) {
-      order.addInt(
+    private void addPut(IntList order, int value) {
+      order.add(
           value < lifetimes.count
               ? lifetimes.put[value]
               : lifetimes.empties[value - lifetimes.count]);
     }
 
-    private void addTake(IntArrayList order, int value, int at) {
+    private void addTake(IntList order, int value, int at) {
       if (value < lifetimes.count
           && at != Lifetimes.NEVER
           && lifetimes.take[value] != Lifetimes.NONE) {
-        order.addInt(lifetimes.take[value]);
+        order.add(lifetimes.take[value]);
       }
     }
   }

@@ -1,7 +1,7 @@
 package io.quorate.check.monitor;
 
+import io.quorate.check.collect.IntList;
 import java.util.Arrays;
-import org.agrona.collections.IntArrayList;
 
 /**
  * Checks a register whose written values are unique (Gibbons and Korach, "Testing shared memories",
@@ -220,18 +220,18 @@ final class RegisterMonitor implements Monitor {
     }
 
     private int[] order(int[] blocks) {
-      IntArrayList order = new IntArrayList(slice.size(), IntArrayList.DEFAULT_NULL_VALUE);
+      IntList order = new IntList(slice.size());
       for (int first : blocks) {
         for (int value = first; value != NONE; value = after(value)) {
           if (source[value] != NONE) {
-            order.addInt(source[value]);
+            order.add(source[value]);
           }
           for (int i = readsFrom[value]; i < readsFrom[value + 1]; i++) {
-            order.addInt(reads[i]);
+            order.add(reads[i]);
           }
         }
       }
-      return order.toIntArray();
+      return order.toArray();
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.quorate.check.monitor;
 
+import io.quorate.check.collect.IntList;
 import java.util.Arrays;
-import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,9 +50,9 @@ final class StackLinearizer implements ContainerMonitor.Linearizer {
     private final int[] emptyAt;
 
     /** Pushes and pops, and when they happen; times do not descend. */
-    private final IntArrayList events = new IntArrayList();
+    private final IntList events = new IntList(64);
 
-    private final IntArrayList times = new IntArrayList();
+    private final IntList times = new IntList(64);
 
     /** The values that enclose the current interval, innermost last. */
     private final int[] around;
@@ -227,26 +227,25 @@ final class StackLinearizer implements ContainerMonitor.Linearizer {
     }
 
     private void emit(int value, int what, int gap) {
-      events.addInt(what == PUSH ? lifetimes.put[value] : lifetimes.take[value]);
-      times.addInt(SORTS * gap + what);
+      events.add(what == PUSH ? lifetimes.put[value] : lifetimes.take[value]);
+      times.add(SORTS * gap + what);
     }
 
     /** Merges the nested pushes and pops with empty pops and momentary values. */
     int[] order() {
       long[] others = others();
-      IntArrayList order =
-          new IntArrayList(lifetimes.slice.size(), IntArrayList.DEFAULT_NULL_VALUE);
+      IntList order = new IntList(lifetimes.slice.size());
       int at = 0;
       for (int i = 0; i < events.size(); i++) {
-        for (; at < others.length && (int) (others[at] >>> 32) < times.getInt(i); at++) {
+        for (; at < others.length && (int) (others[at] >>> 32) < times.get(i); at++) {
           addOther(order, (int) others[at]);
         }
-        order.addInt(events.getInt(i));
+        order.add(events.get(i));
       }
       for (; at < others.length; at++) {
         addOther(order, (int) others[at]);
       }
-      return order.toIntArray();
+      return order.toArray();
     }
 
     private long[] others() {
@@ -268,12 +267,12 @@ final class StackLinearizer implements ContainerMonitor.Linearizer {
       return (long) (SORTS * gap + IN_BETWEEN) << 32 | number;
     }
 
-    private void addOther(IntArrayList order, int number) {
+    private void addOther(IntList order, int number) {
       if (number >= lifetimes.count) {
-        order.addInt(lifetimes.empties[number - lifetimes.count]);
+        order.add(lifetimes.empties[number - lifetimes.count]);
       } else if (lifetimes.take[number] != NONE) {
-        order.addInt(lifetimes.put[number]);
-        order.addInt(lifetimes.take[number]);
+        order.add(lifetimes.put[number]);
+        order.add(lifetimes.take[number]);
       }
     }
   }

@@ -9,6 +9,7 @@ import static io.quorate.check.parse.LineForms.SECOND;
 import static io.quorate.check.parse.LineForms.TIME;
 import static io.quorate.check.parse.RegisterCalls.READ;
 
+import io.quorate.check.collect.IntList;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
@@ -22,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
-import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ public final class RegisterHistory {
   private final long[] fields = forms.fields;
   private final RegisterCalls calls;
   private final HistoryBuilder builder;
-  private final IntArrayList lines;
+  private final IntList lines;
   private long[] pending = new long[PENDING_WORDS << 8];
   private int line;
   private long lastIndex = NONE;
@@ -64,7 +64,7 @@ public final class RegisterHistory {
   private RegisterHistory(int operations) {
     this.builder = new HistoryBuilder(operations);
     this.calls = new RegisterCalls(builder);
-    this.lines = new IntArrayList(2 * operations, IntArrayList.DEFAULT_NULL_VALUE);
+    this.lines = new IntList(2 * operations);
   }
 
   /** Returns the history in a stream of this size, or null if it is not of this kind. */
@@ -169,7 +169,7 @@ public final class RegisterHistory {
     lastIndex = index;
     indexAbsent |= index;
     indexPresent |= ~index;
-    lines.addInt(line);
+    lines.add(line);
     return ascends;
   }
 

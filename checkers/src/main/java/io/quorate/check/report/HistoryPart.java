@@ -1,5 +1,6 @@
 package io.quorate.check.report;
 
+import io.quorate.check.collect.LongList;
 import io.quorate.check.history.Annotation;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.Edn;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.agrona.collections.LongArrayList;
 
 /** The histories of a page with their findings, as {@code history.js} reads them. */
 public final class HistoryPart {
@@ -113,10 +113,9 @@ public final class HistoryPart {
   }
 
   private static long[] times(History history) {
-    LongArrayList times = new LongArrayList();
-    history.forEachEvent(
-        event -> times.addLong(event.timeNs()), note -> times.addLong(note.timeNs()));
-    return times.toLongArray();
+    LongList times = new LongList();
+    history.forEachEvent(event -> times.add(event.timeNs()), note -> times.add(note.timeNs()));
+    return times.toArray();
   }
 
   private static String outcome(Call call) {

@@ -1,9 +1,9 @@
 package io.quorate.check.txn;
 
+import io.quorate.check.collect.IntList;
 import io.quorate.check.engine.BudgetMeter;
 import java.util.Arrays;
 import java.util.PriorityQueue;
-import org.agrona.collections.IntArrayList;
 
 /**
  * Replays committed transactions in one topological order. Success proves serializability; failure
@@ -57,7 +57,7 @@ record SerialReplay(TxnTable txns, Graph graph, int kinds, BudgetMeter meter) {
 
   private boolean run(int[] nodes) {
     boolean lists = txns.workload == Workload.LIST_APPEND;
-    IntArrayList[] contents = new IntArrayList[txns.keys.size()];
+    IntList[] contents = new IntList[txns.keys.size()];
     int[] held = new int[contents.length];
     Arrays.fill(held, MicroOp.INITIAL);
     for (int node : nodes) {
@@ -83,15 +83,15 @@ record SerialReplay(TxnTable txns, Graph graph, int kinds, BudgetMeter meter) {
     return held[step.key] == step.version;
   }
 
-  private boolean list(MicroOp step, IntArrayList[] contents) {
+  private boolean list(MicroOp step, IntList[] contents) {
     if (contents[step.key] == null) {
-      contents[step.key] = new IntArrayList();
+      contents[step.key] = new IntList(0);
     }
     if (!step.writes()) {
-      return Arrays.equals(contents[step.key].toIntArray(), step.elements());
+      return contents[step.key].contentEquals(step.elements());
     }
     meter.reserve(Integer.BYTES);
-    contents[step.key].addInt(step.version);
+    contents[step.key].add(step.version);
     return true;
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.check.txn;
 
+import io.quorate.check.collect.IntList;
 import io.quorate.check.engine.BudgetMeter;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.Edn;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +40,11 @@ final class TxnTable {
   private final Map<Object, Integer> keyNumbers = new HashMap<>();
   private final List<Map<@Nullable Object, Integer>> versionNumbers = new ArrayList<>();
   private final List<@Nullable Object> values = new ArrayList<>();
-  private final IntArrayList keyOf = new IntArrayList();
-  private final IntArrayList writer = new IntArrayList();
+  private final IntList keyOf = new IntList();
+  private final IntList writer = new IntList();
 
   /** Where in its writer's steps a version is written. */
-  private final IntArrayList place = new IntArrayList();
+  private final IntList place = new IntList();
 
   private final boolean[] committed;
   private int ambiguous;
@@ -77,25 +77,25 @@ final class TxnTable {
   }
 
   int keyOf(int version) {
-    return keyOf.getInt(version);
+    return keyOf.get(version);
   }
 
   /** Who wrote a version, {@link #NOBODY} or {@link #AMBIGUOUS}. */
   int writer(int version) {
-    return writer.getInt(version);
+    return writer.get(version);
   }
 
   /** Returns {@link #NOBODY} unless the writer is unique and committed. */
   int committedWriter(int version) {
-    int op = writer.getInt(version);
+    int op = writer.get(version);
     return op >= 0 && committed[op] ? op : NOBODY;
   }
 
   /** Whether a version is its writer's last of that key. */
   boolean isFinal(int version) {
-    MicroOp[] all = steps[writer.getInt(version)];
-    for (int at = place.getInt(version) + 1; at < all.length; at++) {
-      if (all[at].writes() && all[at].key == keyOf.getInt(version)) {
+    MicroOp[] all = steps[writer.get(version)];
+    for (int at = place.get(version) + 1; at < all.length; at++) {
+      if (all[at].writes() && all[at].key == keyOf.get(version)) {
         return false;
       }
     }
@@ -104,16 +104,16 @@ final class TxnTable {
 
   /** Whether this transaction writes the version after step {@code at}. */
   boolean isOwnLater(int op, int at, int version) {
-    return version >= 0 && writer.getInt(version) == op && place.getInt(version) > at;
+    return version >= 0 && writer.get(version) == op && place.get(version) > at;
   }
 
   /** Counts the earlier unique writes to the same key by the version's writer. */
   int ownVersionsBefore(int version) {
-    MicroOp[] all = steps[writer.getInt(version)];
+    MicroOp[] all = steps[writer.get(version)];
     int count = 0;
-    for (int at = 0; at < place.getInt(version); at++) {
-      boolean same = all[at].writes() && all[at].key == keyOf.getInt(version);
-      count += same && writer.getInt(all[at].version) == writer.getInt(version) ? 1 : 0;
+    for (int at = 0; at < place.get(version); at++) {
+      boolean same = all[at].writes() && all[at].key == keyOf.get(version);
+      count += same && writer.get(all[at].version) == writer.get(version) ? 1 : 0;
     }
     return count;
   }
@@ -124,7 +124,7 @@ final class TxnTable {
 
   /** Whether the initial value is also written, so that reading it proves nothing. */
   boolean isInitialWritten(int key) {
-    return writer.getInt(initials.of(key)[0]) != NOBODY;
+    return writer.get(initials.of(key)[0]) != NOBODY;
   }
 
   Outcome outcome(int op) {
@@ -153,7 +153,7 @@ final class TxnTable {
   }
 
   boolean isInitial(int version) {
-    return initials.of(keyOf.getInt(version))[0] == version;
+    return initials.of(keyOf.get(version))[0] == version;
   }
 
   boolean lacksPrefix(MicroOp read) {
@@ -244,7 +244,7 @@ final class TxnTable {
   }
 
   private void observe(int version) {
-    int op = writer.getInt(version);
+    int op = writer.get(version);
     if (op >= 0 && outcome(op) == Outcome.INFO) {
       committed[op] = true;
     }
@@ -328,11 +328,11 @@ final class TxnTable {
   }
 
   private void wrote(int op, int version, int at) {
-    if (writer.getInt(version) == NOBODY) {
-      writer.setInt(version, op);
-      place.setInt(version, at);
-    } else if (writer.getInt(version) != AMBIGUOUS) {
-      writer.setInt(version, AMBIGUOUS);
+    if (writer.get(version) == NOBODY) {
+      writer.set(version, op);
+      place.set(version, at);
+    } else if (writer.get(version) != AMBIGUOUS) {
+      writer.set(version, AMBIGUOUS);
       ambiguous++;
     }
   }
@@ -355,9 +355,9 @@ final class TxnTable {
     meter.reserve(BYTES_PER_VERSION);
     int version = values.size();
     values.add(value);
-    keyOf.addInt(key);
-    writer.addInt(NOBODY);
-    place.addInt(0);
+    keyOf.add(key);
+    writer.add(NOBODY);
+    place.add(0);
     return version;
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.fabric.view;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.file.BadFile;
 import io.quorate.base.file.TextFile;
+import io.quorate.check.collect.LongList;
 import io.quorate.check.report.Page;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.SavedRun;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,12 +48,12 @@ final class TimelinePart {
   private final Map<String, Integer> requests = new LinkedHashMap<>();
   private final Map<String, String> roles = new LinkedHashMap<>();
   private final Set<String> slotsSeen = new LinkedHashSet<>();
-  private final LongArrayList positions = new LongArrayList();
-  private final LongArrayList times = new LongArrayList();
-  private final LongArrayList flights = new LongArrayList();
-  private final LongArrayList shapeColumn = new LongArrayList();
-  private final LongArrayList slotColumn = new LongArrayList();
-  private final LongArrayList requestColumn = new LongArrayList();
+  private final LongList positions = new LongList();
+  private final LongList times = new LongList();
+  private final LongList flights = new LongList();
+  private final LongList shapeColumn = new LongList();
+  private final LongList slotColumn = new LongList();
+  private final LongList requestColumn = new LongList();
   private int room;
   private int roomOutside;
   private long total;
@@ -106,10 +106,10 @@ final class TimelinePart {
   }
 
   private void keep(TraceEvent event, int position) {
-    positions.addLong(position);
-    times.addLong(event.timeNs());
+    positions.add(position);
+    times.add(event.timeNs());
     TraceEvent.Detail detail = event.detail();
-    flights.addLong(detail.sentNs() < 0 ? -1 : Math.max(0, event.timeNs() - detail.sentNs()));
+    flights.add(detail.sentNs() < 0 ? -1 : Math.max(0, event.timeNs() - detail.sentNs()));
     List<String> shape =
         Stream.of(
                 event.kind().word(),
@@ -124,16 +124,16 @@ final class TimelinePart {
             .map(Page::label)
             .toList();
     Integer known = shapes.putIfAbsent(shape, shapes.size());
-    shapeColumn.addLong(known == null ? -1 : known);
+    shapeColumn.add(known == null ? -1 : known);
     keepSlot(event.slot());
     keepRequest(detail.request());
   }
 
   private void keepSlot(long slot) {
     if (slot == TraceEvent.NO_SLOT) {
-      slotColumn.addLong(0);
+      slotColumn.add(0);
     } else {
-      slotColumn.addLong(step(slot - lastSlot));
+      slotColumn.add(step(slot - lastSlot));
       lastSlot = slot;
       slotsSeen.add(Long.toString(lastSlot));
     }
@@ -141,10 +141,10 @@ final class TimelinePart {
 
   private void keepRequest(String request) {
     if (request.isEmpty()) {
-      requestColumn.addLong(0);
+      requestColumn.add(0);
     } else {
       int index = requests.computeIfAbsent(request, _ -> requests.size());
-      requestColumn.addLong(step(index - lastRequest));
+      requestColumn.add(step(index - lastRequest));
       lastRequest = index;
     }
   }
@@ -168,12 +168,12 @@ final class TimelinePart {
             fullFromNs,
             fullToNs,
             lastNs));
-    page.differences("position", positions.toLongArray());
-    page.differences("time", times.toLongArray());
-    page.numbers("flight", flights.toLongArray());
-    page.numbers("shape", shapeColumn.toLongArray());
-    page.numbers("slot", slotColumn.toLongArray());
-    page.numbers("request", requestColumn.toLongArray());
+    page.differences("position", positions.toArray());
+    page.differences("time", times.toArray());
+    page.numbers("flight", flights.toArray());
+    page.numbers("shape", shapeColumn.toArray());
+    page.numbers("slot", slotColumn.toArray());
+    page.numbers("request", requestColumn.toArray());
   }
 
   /** The lines of {@code slots.txt} about slots that the page has events of. */
