@@ -50,7 +50,7 @@
       JSpecify             nullness annotations; the only dependency of paxos-core. NullAway reads them.
       snakeyaml-engine     YAML 1.2 with line and column of every node, for all files that users write.
       Commons IO           byte-order marks of text files.
-      Agrona               lists and maps of primitives.
+      Agrona               maps with primitive keys.
       jackson-core         streaming JSON for histories and the command's JSON output.
       Clojure              by which checkers speaks to Knossos; optional, so nobody gets it from us. Knossos itself
                            comes by -Pknossos, or by the launcher (tools/knossos): Maven Central does not carry it.
