@@ -599,7 +599,7 @@
             </goals>
             <configuration>
               <skip>${format.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>@${project.basedir}/build/late-compiler</argument>
                 <argument>-XX:+UseParallelGC</argument>

@@ -21,6 +21,10 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Maven 3.10
+        run: |
+          curl -fsSL https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz | tar xz -C "$RUNNER_TEMP"
+          echo "$RUNNER_TEMP/apache-maven-3.10.3/bin" >>"$GITHUB_PATH"
       - run: ./test
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends redis-server
       - name: The README's simulated Redis, on the runner's kernel and C library
@@ -31,7 +35,10 @@ jobs:
     container: debian:12 # Other versions of clang-format and of gcc's analyzer have other findings.
     timeout-minutes: 15
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git libatomic1
       - uses: actions/checkout@v5
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: git config --global --add safe.directory "$PWD"
       - run: build/lint
