@@ -12,6 +12,7 @@ import io.quorate.hosts.site.ReplyDigests;
 import io.quorate.hosts.site.Site;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -82,7 +83,6 @@ public final class DigestFetch {
 
   /**
    * Returns the present time once a request's digests are here, and otherwise when to call again.
-   * Later views count too, because their hosts vote on the request's retries.
    *
    * @param insists true to wait one reply timeout for each member, and without limit for half of
    *     each view's hosts. Every majority includes one of those hosts
@@ -90,10 +90,17 @@ public final class DigestFetch {
   public long knownNs(Request request, boolean insists) {
     ask(request.number(), packets.log.requests());
     long knownNs = site.nowNs();
-    for (View view : packets.views.from(request.offset())) {
+    for (View view : viewsOf(request)) {
       knownNs = Math.max(knownNs, knownNs(request.number(), view, insists));
     }
     return knownNs;
+  }
+
+  /** The views that may answer a request: its own, and later ones if it can have retries. */
+  public Collection<View> viewsOf(Request request) {
+    return site.setup.requestId() == null
+        ? List.of(packets.views.at(request.offset()))
+        : packets.views.from(request.offset());
   }
 
   private long knownNs(long number, View view, boolean insists) {

@@ -136,9 +136,9 @@ public final class Tally {
     return possible.stream().reduce(chosen, Tally::better);
   }
 
-  /** True if a recorded reply may have had a quorum. */
-  public boolean mayHaveAnswered() {
-    return !possible.isEmpty();
+  /** True if clients may have got more datagrams by this vote than by an undisputed earlier one. */
+  public boolean addsTo(Tally earlier) {
+    return !earlier.isDisputed() && longest().datagrams() > earlier.longest().datagrams();
   }
 
   /** True if clients may have got a reply, although no known record shows one. */

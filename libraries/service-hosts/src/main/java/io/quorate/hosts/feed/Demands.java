@@ -6,7 +6,6 @@ import io.quorate.hosts.audit.Tally;
 import io.quorate.hosts.log.ReplyDigest;
 import io.quorate.hosts.log.Request;
 import io.quorate.hosts.log.View;
-import io.quorate.hosts.log.Views;
 import io.quorate.hosts.site.ReplyDigests;
 import io.quorate.hosts.site.Site;
 import java.util.Objects;
@@ -23,7 +22,6 @@ public final class Demands {
   private final Site site;
   private final int host;
   private final ReplyDigests digests;
-  private final Views views;
 
   /** When the members are asked again about a request on which hosts have differed. */
   private long againNs = Long.MIN_VALUE;
@@ -42,7 +40,6 @@ public final class Demands {
     this.site = seat.site;
     this.host = seat.host;
     this.digests = seat.digests;
-    this.views = seat.packets.views;
     this.fetch = new DigestFetch(site, seat.packets, digests);
   }
 
@@ -112,18 +109,15 @@ public final class Demands {
     return tally.isOpen() || tally.isUnknown();
   }
 
-  /** If the request's own view cannot have answered, a later view may have answered a retry. */
+  /** A later view may have given more of the reply to a retry than the request's own view had. */
   private Tally tally(Request request) {
-    Tally own = null;
-    for (View view : views.from(request.offset())) {
+    Tally most = null;
+    for (View view : fetch.viewsOf(request)) {
       Tally tally =
           fetch.tally(view, request.number(), host, each -> each.done() > request.offset());
-      if (tally.mayHaveAnswered()) {
-        return tally;
-      }
-      own = own == null ? tally : own;
+      most = most == null || tally.addsTo(most) ? tally : most;
     }
-    return Objects.requireNonNull(own);
+    return Objects.requireNonNull(most);
   }
 
   /** False if the operator has waived the proof, for this host or for such requests. */

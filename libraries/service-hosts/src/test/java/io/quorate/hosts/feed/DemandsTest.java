@@ -4,8 +4,11 @@ import static io.quorate.hosts.Bench.digest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.hosts.Bench;
+import io.quorate.hosts.driver.RequestId;
+import io.quorate.hosts.log.ReplyDigest;
 import io.quorate.hosts.log.Request;
 import io.quorate.hosts.log.View;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -58,18 +61,35 @@ final class DemandsTest {
     assertThat(demands.of(request).hasReply()).isFalse();
   }
 
-  @Test
-  void aReplyThatOnlyALaterViewCanHaveGivenToARetryIsDemanded() {
+  /** Host 2 has not voted on the request, but votes again in a later view. */
+  private static ReplyDigest demandedAfterALaterView(RequestId ids, ReplyDigest ofHost0) {
+    Bench member = new Bench("S1", "majority", false, ids);
+    Demands demands = new Demands(member.seat());
+    member.logs("first");
     member.logsViewWithoutHost2();
-    Request late = member.logs("put");
-    member.digests.put(late.number(), 1, digest("stored"));
-    member.digests.put(late.number(), 2, digest("stored"));
-    assertThat(isKnownAfterAnswersOf(0, 1, 2)).isTrue();
-    assertThat(demands.of(late).hasReply()).isFalse();
-
+    Request request = member.logs("put");
     member.logsFirstView();
+    if (ofHost0.hasReply()) {
+      member.digests.put(request.number(), 0, ofHost0);
+    }
+    member.digests.put(request.number(), 1, digest("a", "b"));
+    member.digests.put(request.number(), 2, digest("a", "b"));
+    var _ = demands.knownNs(request);
+    IntStream.range(0, 3).forEach(host -> demands.fetch.received(member.finalAnswer(host)));
+    return demands.of(request);
+  }
 
-    assertThat(demands.of(late).isSameReply(digest("stored"))).isTrue();
+  @Test
+  void whatOnlyALaterViewCanHaveGivenToARetryIsDemanded() {
+    for (ReplyDigest own : List.of(ReplyDigest.NONE, digest("a"))) {
+      assertThat(demandedAfterALaterView(RequestId.FIRST_TWO_BYTES, own))
+          .matches(digest("a", "b")::isSameReply);
+    }
+  }
+
+  @Test
+  void withoutRetriesALaterViewDemandsNothing() {
+    assertThat(demandedAfterALaterView(null, ReplyDigest.NONE).hasReply()).isFalse();
   }
 
   @Test
