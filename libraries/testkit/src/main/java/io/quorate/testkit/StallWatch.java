@@ -17,7 +17,8 @@ final class StallWatch implements AutoCloseable {
   private static final int FRAMES_MAX = 12;
   private static final String SIMULATOR =
       "io\\.quorate\\.(fabric|hosts|sim|check|node|paxos|trunk|base)\\..*";
-  private static final String LIBRARIES = "(java|jdk|sun|org\\.HdrHistogram|tools\\.jackson)\\..*";
+  private static final String LIBRARIES =
+      "(java|jdk|sun|org\\.(HdrHistogram|agrona)|tools\\.jackson)\\..*";
 
   private final Consumer<String> notes;
   private final Thread watcher;

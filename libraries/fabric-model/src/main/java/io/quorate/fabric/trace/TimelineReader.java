@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 
@@ -66,6 +67,8 @@ public final class TimelineReader {
       return fields(parser);
     } catch (StreamReadException e) {
       throw bad(e.getLocation().getColumnNr(), "bad JSON: " + e.getOriginalMessage());
+    } catch (StreamConstraintsException e) {
+      throw bad(1, "a number or name is too long, or the JSON is nested too deeply");
     }
   }
 
