@@ -13,9 +13,13 @@ import java.util.stream.Stream;
 final class Layers {
   private static final int NAME_CHARS = 52;
 
-  /** Okabe and Ito's palette for colour-blind readers. Neighbours also differ in lightness. */
+  /**
+   * Okabe and Ito's palette for colour-blind readers, and grey. Neighbours also differ in
+   * lightness.
+   */
   private static final List<String> COLOURS =
-      List.of("#0072b2", "#e69f00", "#009e73", "#000000", "#cc79a7", "#56b4e9", "#d55e00");
+      List.of(
+          "#0072b2", "#e69f00", "#009e73", "#000000", "#cc79a7", "#56b4e9", "#d55e00", "#999999");
 
   /** Lets-Plot's codes of markers, by which twelve curves differ without colour. */
   private static final List<Integer> SHAPES = List.of(16, 15, 17, 18, 25, 1, 0, 2, 5, 6, 8, 3);
@@ -64,7 +68,7 @@ final class Layers {
     run.clear();
   }
 
-  /** How many later curves have a marker on this point. It grows by each, and so stays visible. */
+  /** How many later curves cover this point. Its marker grows by each, and so stays visible. */
   private long covers(int index, Point point) {
     Predicate<Point> coincides =
         other ->
@@ -72,7 +76,7 @@ final class Layers {
                 && y.coincide(point.y().value(), other.y().value());
     return plot.curves().stream()
         .skip(index + 1)
-        .filter(each -> each.stroke() == plot.curves().get(index).stroke() && !each.isSeries())
+        .filter(each -> each.stroke() == plot.curves().get(index).stroke())
         .filter(each -> each.points().stream().anyMatch(coincides))
         .limit(COVERS_MAX)
         .count();
@@ -146,11 +150,16 @@ final class Layers {
           case "ymin" -> y.place(row.point.y().lower());
           case "ymax" -> y.place(row.point.y().upper());
           case "group" -> (double) row.run.number;
-          case "width" -> 0.7 + 0.9 * row.run.covers;
+          case "width" -> width(row.curve) + 0.9 * row.run.covers;
           case "size" -> (row.curve.stroke() == Stroke.PREDICTED ? 2.3 : 3.4) + 2.2 * row.covers;
           case "linetype" -> row.curve.stroke() == Stroke.PREDICTED ? "dashed" : "solid";
           default -> row.curve.name();
         };
+  }
+
+  /** Series have no markers, so in grey print their widths tell them apart. */
+  private double width(Curve curve) {
+    return curve.isSeries() ? 1.2 - 0.35 * (plot.names().indexOf(curve.name()) % 3) : 0.7;
   }
 
   List<Map<String, Object>> scales() {

@@ -17,7 +17,7 @@ final class Texts {
     long wide =
         text.codePoints().filter(it -> Character.isUpperCase(it) || it >= FIRST_WIDE).count();
     int charsMax = 2 * wide > text.length() ? usualChars * 11 / 20 : usualChars;
-    return Pattern.compile("\\S.{0,%1$s}(?=\\s|$)|\\S.{%1$s}".formatted(charsMax - 1))
+    return Pattern.compile("(?s)\\S.{0,%1$s}(?=\\s|$)|\\S.{%1$s}".formatted(charsMax - 1))
         .matcher(text)
         .results()
         .map(line -> literal(line.group().strip()))

@@ -233,6 +233,25 @@ final class PlotTest {
   }
 
   @Test
+  void aCoveredSeriesIsDrawnWider() {
+    Curve first = Samples.failOver().curves().getFirst();
+    Curve copy = new Curve("copy", Stroke.MEASURED, first.points());
+    List<Double> widths =
+        Stream.of(
+                plot(linear("x"), linear("y"), first), plot(linear("x"), linear("y"), first, copy))
+            .map(each -> Picture.of(each).inPanel("path", "stroke", LINE).getFirst())
+            .map(each -> Picture.number(each, "stroke-width"))
+            .toList();
+
+    assertThat(widths.getLast()).isGreaterThan(widths.getFirst() + 1);
+  }
+
+  @Test
+  void noTextIsLostAtALineSeparator() {
+    assertThat(Texts.wrapped("abc\u2028def", 20)).contains("abc", "def");
+  }
+
+  @Test
   void twelveCurvesDifferWithoutColour() {
     Map<String, Object> shapes =
         new Layers(Samples.twelve())
