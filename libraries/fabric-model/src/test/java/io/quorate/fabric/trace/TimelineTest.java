@@ -159,6 +159,8 @@ class TimelineTest {
     assertRefused(file, "no such file");
     Files.writeString(file, "{\"time\":1,\"kind\":\"note\"}\nhello\n");
     assertRefused(file, ":2:1: bad JSON");
+    Files.writeString(file, "{\"time\":" + "9".repeat(1_001) + "}");
+    assertRefused(file, "too long");
     Files.writeString(file, "[1]");
     assertRefused(file, ":1:1: not a JSON object");
     Files.writeString(file, "{\"kind\":\"note\"}");
