@@ -69,16 +69,15 @@ final class BlocksTest {
 
   private static void plug(ControlServer server, List<String> ports) {
     server
-        .transact(
-            edit -> {
-              edit.put(SwitchRecord.key("s1"), new SwitchRecord("s1", "0".repeat(16), "", false));
-              for (int i = 1; i <= ports.size(); i++) {
-                edit.put(
-                    InterfaceRecord.key("s1", "tap" + i),
-                    new InterfaceRecord("s1", "tap" + i, i, ports.get(i - 1), false, true, ""));
-              }
-              return true;
-            })
+        .transact(edit -> {
+          edit.put(SwitchRecord.key("s1"), new SwitchRecord("s1", "0".repeat(16), "", false));
+          for (int i = 1; i <= ports.size(); i++) {
+            edit.put(
+                InterfaceRecord.key("s1", "tap" + i),
+                new InterfaceRecord("s1", "tap" + i, i, ports.get(i - 1), false, true, ""));
+          }
+          return true;
+        })
         .join();
   }
 

@@ -60,10 +60,9 @@ class TutorialTest {
     assertThat(starter).contains(blocks("xml").getFirst().indent(4));
     assertThat(found("^      +<version>(.*?)</version>", starter))
         .isNotEmpty()
-        .allSatisfy(
-            version ->
-                assertThat(build)
-                    .containsAnyOf("version>" + version + "</", "<revision>" + version + "</"));
+        .allSatisfy(version ->
+            assertThat(build)
+                .containsAnyOf("version>" + version + "</", "<revision>" + version + "</"));
   }
 
   /** Blocks of type {@code text} quote output. */

@@ -132,18 +132,17 @@ public final class CollectorRate {
     try (Daemon ours =
             Daemon.start(port -> List.of(quorate, "collect", "--listen", "127.0.0.1:" + port));
         Daemon peer =
-            Daemon.start(
-                port ->
-                    List.of(
-                        "sfcapd",
-                        "-B",
-                        "4194304",
-                        "-b",
-                        "127.0.0.1",
-                        "-w",
-                        folder.toString(),
-                        "-p",
-                        Integer.toString(port)))) {
+            Daemon.start(port ->
+                List.of(
+                    "sfcapd",
+                    "-B",
+                    "4194304",
+                    "-b",
+                    "127.0.0.1",
+                    "-w",
+                    folder.toString(),
+                    "-p",
+                    Integer.toString(port)))) {
       rates.add("collect, cold", benchmark.round(ours));
       Stream.of(ours, ours, ours, ours, ours, peer).forEach(benchmark::round); // Warm-up.
       Samples.repeat(

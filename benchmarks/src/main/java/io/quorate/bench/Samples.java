@@ -90,12 +90,11 @@ public final class Samples {
   public void print(int decimals, String... header) {
     System.out.println("| " + String.join(" | ", header) + " |");
     System.out.println("| --- |" + " ---: |".repeat(header.length - 1));
-    rows.forEach(
-        (row, rounds) -> {
-          StringJoiner line = new StringJoiner(" | ", "| ", " |").add(row);
-          IntStream.range(0, rounds.getFirst().length)
-              .forEach(i -> line.add(series(row, i).text(decimals)));
-          System.out.println(line);
-        });
+    rows.forEach((row, rounds) -> {
+      StringJoiner line = new StringJoiner(" | ", "| ", " |").add(row);
+      IntStream.range(0, rounds.getFirst().length)
+          .forEach(i -> line.add(series(row, i).text(decimals)));
+      System.out.println(line);
+    });
   }
 }

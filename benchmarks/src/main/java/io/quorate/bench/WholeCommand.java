@@ -35,15 +35,14 @@ public record WholeCommand(List<String> words, int exitCode, String expected) {
 
   /** Likewise runs another program with these words. */
   public Times timeProgram(Path program) {
-    return UncheckedIo.get(
-        () -> {
-          Path directory = Files.createTempDirectory("quorate-command");
-          try {
-            return time(program.toAbsolutePath(), directory);
-          } finally {
-            FileTrees.delete(directory);
-          }
-        });
+    return UncheckedIo.get(() -> {
+      Path directory = Files.createTempDirectory("quorate-command");
+      try {
+        return time(program.toAbsolutePath(), directory);
+      } finally {
+        FileTrees.delete(directory);
+      }
+    });
   }
 
   private Times time(Path launcher, Path directory) throws IOException {

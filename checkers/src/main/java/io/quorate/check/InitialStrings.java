@@ -34,12 +34,11 @@ final class InitialStrings {
       }
     }
     Map<@Nullable Object, String> initials = new LinkedHashMap<>();
-    firstReads.forEach(
-        (key, read) -> {
-          if (!appends.isEmpty() && history.call(read).output() instanceof String text) {
-            initials.put(key, strip(text, appends.getOrDefault(key, List.of())));
-          }
-        });
+    firstReads.forEach((key, read) -> {
+      if (!appends.isEmpty() && history.call(read).output() instanceof String text) {
+        initials.put(key, strip(text, appends.getOrDefault(key, List.of())));
+      }
+    });
     return initials;
   }
 

@@ -81,9 +81,8 @@ public final class Recognition {
       lists |=
           call.output() instanceof List<?> steps
               && steps.stream()
-                  .anyMatch(
-                      step ->
-                          step instanceof List<?> r && !r.isEmpty() && r.getLast() instanceof List);
+                  .anyMatch(step ->
+                      step instanceof List<?> r && !r.isEmpty() && r.getLast() instanceof List);
     }
     return lists;
   }

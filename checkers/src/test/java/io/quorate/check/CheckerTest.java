@@ -172,11 +172,10 @@ class CheckerTest {
     AtomicBoolean stop = new AtomicBoolean();
     AtomicLong asked = new AtomicLong();
     Budget budget =
-        AMPLE.withCancellation(
-            () -> {
-              stop.set(asked.incrementAndGet() > 50);
-              return stop.get();
-            });
+        AMPLE.withCancellation(() -> {
+          stop.set(asked.incrementAndGet() > 50);
+          return stop.get();
+        });
     Verdict verdict = Checker.check(hard(), REGISTER, Engine.SEARCH, budget);
     assertThat(((Verdict.Unknown) verdict).why()).isEqualTo(Exhaustion.CANCELLED);
     assertThat(asked.get()).isEqualTo(51);

@@ -137,13 +137,12 @@ final class CacheTraining {
             new InterfaceRecord(name, "vxlan", 1, "", true, true, ""),
             new InterfaceRecord(name, "tap", 2, port, false, true, ""));
     server
-        .transact(
-            edit -> {
-              edit.put(
-                  SwitchRecord.key(name), new SwitchRecord(name, name, "192.0.2." + number, false));
-              interfaces.forEach(each -> edit.put(InterfaceRecord.key(name, each.name()), each));
-              return true;
-            })
+        .transact(edit -> {
+          edit.put(
+              SwitchRecord.key(name), new SwitchRecord(name, name, "192.0.2." + number, false));
+          interfaces.forEach(each -> edit.put(InterfaceRecord.key(name, each.name()), each));
+          return true;
+        })
         .join();
   }
 

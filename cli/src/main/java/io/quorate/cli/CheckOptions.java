@@ -177,12 +177,11 @@ final class CheckOptions {
     return Stream.of(Engine.values())
         .filter(engine -> word(engine).equals(engineName))
         .findFirst()
-        .orElseThrow(
-            () ->
-                BadFile.whole(
-                    "--engine " + engineName,
-                    "no such engine",
-                    Nearest.advice(engineName, names, "there are")));
+        .orElseThrow(() ->
+            BadFile.whole(
+                "--engine " + engineName,
+                "no such engine",
+                Nearest.advice(engineName, names, "there are")));
   }
 
   private static String word(Engine engine) {

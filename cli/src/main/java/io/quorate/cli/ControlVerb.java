@@ -101,11 +101,10 @@ final class ControlVerb implements Callable<Integer> {
       var _ =
           server
               .ready()
-              .thenRun(
-                  () ->
-                      console
-                          .out()
-                          .print("serving the API and the page on " + server.endpoint() + "\n"));
+              .thenRun(() ->
+                  console
+                      .out()
+                      .print("serving the API and the page on " + server.endpoint() + "\n"));
       return time.await("the controller", server.failure(), console);
     }
   }

@@ -136,9 +136,8 @@ final class LiveBuildOptions {
       options =
           options.withDatapath(
               DatapathKind.named(datapath)
-                  .orElseThrow(
-                      () ->
-                          wrong("--datapath " + datapath, "write auto, userspace, xdp or kernel")));
+                  .orElseThrow(() ->
+                      wrong("--datapath " + datapath, "write auto, userspace, xdp or kernel")));
     }
     return capture == null ? options : options.withCapture(newCapture(capture, mode));
   }

@@ -34,20 +34,18 @@ final class LiveFabricHold implements AutoCloseable {
 
   /** Builds or opens the fabric; an interruption waits until that has finished. */
   LiveFabric take(Supplier<LiveFabric> found) {
-    return last.notDuring(
-        () -> {
-          fabric = found.get();
-          return fabric;
-        });
+    return last.notDuring(() -> {
+      fabric = found.get();
+      return fabric;
+    });
   }
 
   /** Creates the result directory in the same way. */
   LiveRunDirectory begin(Supplier<LiveRunDirectory> made) {
-    return last.notDuring(
-        () -> {
-          directory = made.get();
-          return directory;
-        });
+    return last.notDuring(() -> {
+      directory = made.get();
+      return directory;
+    });
   }
 
   /** Prints progress, except after an interruption, which causes failures of its own. */
@@ -57,12 +55,11 @@ final class LiveFabricHold implements AutoCloseable {
 
   /** Removes the fabric unless it was up before. Never returns after an interruption. */
   void leave(boolean standing) {
-    last.notDuring(
-        () -> {
-          if (fabric != null && !standing) {
-            fabric.down();
-          }
-        });
+    last.notDuring(() -> {
+      if (fabric != null && !standing) {
+        fabric.down();
+      }
+    });
   }
 
   private void tearDown() {

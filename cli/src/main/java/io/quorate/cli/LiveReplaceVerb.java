@@ -65,10 +65,8 @@ final class LiveReplaceVerb implements Callable<Integer> {
             .filter(name -> fabric == null || name.equals(fabric))
             .filter(name -> DataFolder.of(UpOptions.defaults().runDirectory(name)).isPresent())
             .map(LiveFabrics::open)
-            .filter(
-                live ->
-                    live.fabric().services().stream()
-                        .anyMatch(each -> each.group().node(machine) > 0))
+            .filter(live ->
+                live.fabric().services().stream().anyMatch(each -> each.group().node(machine) > 0))
             .toList();
     if (local.size() > 1) {
       throw BadFile.whole(machine, "is a member of several fabrics", "name one with --fabric");

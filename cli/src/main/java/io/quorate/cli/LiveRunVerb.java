@@ -136,11 +136,10 @@ final class LiveRunVerb implements Callable<Integer>, Checkable {
 
   /** Ctrl-C ends the faults and the clients; the fabric stays. */
   private static ShutdownWork abandoning(MachineRun run, LiveRunDirectory directory) {
-    return new ShutdownWork(
-        () -> {
-          run.close();
-          directory.close();
-        });
+    return new ShutdownWork(() -> {
+      run.close();
+      directory.close();
+    });
   }
 
   private Path place(Fabric fabric) {

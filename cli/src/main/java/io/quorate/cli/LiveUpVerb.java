@@ -234,10 +234,8 @@ final class LiveUpVerb implements Callable<Integer> {
     ShutdownWork interruption = new ShutdownWork(lasting::abandon);
     try {
       LiveFabric live =
-          interruption.notDuring(
-              () ->
-                  lasting.start(
-                      plan, fabric, Path.of(fabricName), options, launch, console::complain));
+          interruption.notDuring(() ->
+              lasting.start(plan, fabric, Path.of(fabricName), options, launch, console::complain));
       interruption.notDuring(() -> keepSpareFiles(lasting.data()));
       if (isNew) {
         new FabricProcesses(live, launch).awaitFirstStart();

@@ -45,11 +45,10 @@ public final class Main {
 
   /** An uncaught exception is a bug, and ends the process with {@link ExitCode#BROKEN}. */
   static void endOnFault(Thread thread) {
-    thread.setUncaughtExceptionHandler(
-        (failed, thrown) -> {
-          thrown.printStackTrace();
-          Runtime.getRuntime().halt(ExitCode.BROKEN);
-        });
+    thread.setUncaughtExceptionHandler((failed, thrown) -> {
+      thrown.printStackTrace();
+      Runtime.getRuntime().halt(ExitCode.BROKEN);
+    });
   }
 
   /** Java's own option for this sees only the heap, and not the buffers of sockets or threads. */

@@ -129,10 +129,9 @@ final class ProjectFiles {
     }
     String bare = name.replaceFirst("^" + folder, "").replaceFirst("\\" + SUFFIX + "$", "");
     Nearest.of(bare, known)
-        .ifPresent(
-            near -> {
-              throw BadFile.whole(name, "no such file", "did you mean " + near + "?");
-            });
+        .ifPresent(near -> {
+          throw BadFile.whole(name, "no such file", "did you mean " + near + "?");
+        });
   }
 
   private static Path path(String name) {

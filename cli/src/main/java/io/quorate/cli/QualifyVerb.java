@@ -145,11 +145,10 @@ final class QualifyVerb implements Callable<Integer> {
         Objects.requireNonNull(spec).root().commandLine().getParseResult().originalArgs();
     Process jvm = Enclosure.start(Main.class, words);
     ShutdownWork interruption =
-        new ShutdownWork(
-            () -> {
-              jvm.toHandle().destroy();
-              var _ = jvm.onExit().join();
-            });
+        new ShutdownWork(() -> {
+          jvm.toHandle().destroy();
+          var _ = jvm.onExit().join();
+        });
     jvm.errorReader().lines().forEach(each -> console.err().print(each + "\n"));
     jvm.inputReader().lines().forEach(each -> console.out().print(each + "\n"));
     int code = jvm.onExit().join().exitValue();

@@ -272,11 +272,10 @@ sealed class ScenarioOptions permits SimulatorOptions {
     Scenario calm = new Scenario(fabric, asked, FaultSchedule.NONE, 1, durationNs());
     new ReachabilityCheck(fabric, calm.patienceNs(), asked.timeoutMaxNs())
         .complaint()
-        .ifPresent(
-            why -> {
-              throw BadFile.whole(
-                  fabricName, why, "fix the fabric; temporary failures belong in a fault file");
-            });
+        .ifPresent(why -> {
+          throw BadFile.whole(
+              fabricName, why, "fix the fabric; temporary failures belong in a fault file");
+        });
     new TrialRun(calm, fabricName).requireAnswers();
   }
 

@@ -113,9 +113,8 @@ final class ShrinkVerb implements Callable<Integer> {
     SimulatedRuns runs = new SimulatedRuns(console, budget);
     RunResult result = runs.run(original, !json);
     SavedServer.changes(run, original.application())
-        .forEach(
-            each ->
-                console.complain("warning: another version of the server made the run: " + each));
+        .forEach(each ->
+            console.complain("warning: another version of the server made the run: " + each));
     if (result.outcome() != RunResult.Outcome.VIOLATION) {
       throw recorded == null
           ? BadFile.whole(
@@ -207,14 +206,13 @@ final class ShrinkVerb implements Callable<Integer> {
           result,
           scenario -> {
             int number = made.incrementAndGet();
-            told.accept(
-                () ->
-                    String.format(
-                        Locale.ROOT,
-                        "%4.0f s  run %s, with %s faults",
-                        (System.nanoTime() - beganNs) / NS_PER_S,
-                        number,
-                        Disturbances.others(scenario.faults()).size()));
+            told.accept(() ->
+                String.format(
+                    Locale.ROOT,
+                    "%4.0f s  run %s, with %s faults",
+                    (System.nanoTime() - beganNs) / NS_PER_S,
+                    number,
+                    Disturbances.others(scenario.faults()).size()));
             return simulator.apply(scenario);
           },
           Objects.requireNonNullElse(

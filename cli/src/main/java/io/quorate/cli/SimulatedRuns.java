@@ -100,12 +100,11 @@ final class SimulatedRuns {
     AtomicReference<@Nullable RunDirectory> begun = new AtomicReference<>();
     try (ShutdownWork interruption = new ShutdownWork(() -> abandon(begun.get()))) {
       RunDirectory directory =
-          interruption.notDuring(
-              () -> {
-                RunDirectory created = creation.get();
-                begun.set(created);
-                return created;
-              });
+          interruption.notDuring(() -> {
+            RunDirectory created = creation.get();
+            begun.set(created);
+            return created;
+          });
       try {
         RunResult result = run(scenario, directory.outputs(), showsProgress);
         interruption.notDuring(() -> directory.finish(result));

@@ -96,11 +96,10 @@ final class StoreVerb implements Callable<Integer> {
             .addSubcommand(new StoreFoundingVerb.Restore(console))
             .addSubcommand(new StoreFoundingVerb.Import(console));
     line.getCommandSpec()
-        .preprocessor(
-            (words, _, _, _) -> {
-              verb.takeEtcdFlags(words, line);
-              return false;
-            });
+        .preprocessor((words, _, _, _) -> {
+          verb.takeEtcdFlags(words, line);
+          return false;
+        });
     return line;
   }
 
@@ -177,15 +176,14 @@ final class StoreVerb implements Callable<Integer> {
     var _ =
         store
             .get("ready")
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    action.run();
-                  } else if (!hasEnded) {
-                    CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)
-                        .execute(() -> whenReady(store, action));
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                action.run();
+              } else if (!hasEnded) {
+                CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)
+                    .execute(() -> whenReady(store, action));
+              }
+            });
   }
 
   private void sayReady() {

@@ -75,13 +75,9 @@ final class SweepDirectory implements AutoCloseable {
   void write(String name, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     var _ =
-        UncheckedIo.get(
-            () ->
-                Files.write(
-                    place.resolve(name),
-                    bytes,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND));
+        UncheckedIo.get(() ->
+            Files.write(
+                place.resolve(name), bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
     PrivatePaths.giveToCaller(place.resolve(name));
   }
 

@@ -96,10 +96,9 @@ final class SweepRuns {
     try {
       List<CompletableFuture<Sample>> pending =
           simulated.stream()
-              .map(
-                  each ->
-                      CompletableFuture.supplyAsync(
-                          () -> new PointRun(console, each).execute(NO_OUT), pool))
+              .map(each ->
+                  CompletableFuture.supplyAsync(
+                      () -> new PointRun(console, each).execute(NO_OUT), pool))
               .toList();
       for (int done = 0; done < pending.size(); done++) {
         if (console.rewrites() || done % Math.ceilDiv(pending.size(), LOGGED_LINES) == 0) {

@@ -111,11 +111,10 @@ final class TransactionOptions {
     return Stream.of(KeyOrder.values())
         .filter(order -> order.name().toLowerCase(Locale.ROOT).equals(keyOrderName))
         .findFirst()
-        .orElseThrow(
-            () ->
-                BadFile.whole(
-                    "--key-order " + keyOrderName,
-                    "no such order",
-                    "write linearizable, sequential or unknown"));
+        .orElseThrow(() ->
+            BadFile.whole(
+                "--key-order " + keyOrderName,
+                "no such order",
+                "write linearizable, sequential or unknown"));
   }
 }

@@ -36,11 +36,10 @@ final class TrunkStatus {
         table(
             "peer direction messages frames plain wire ratio acknowledged",
             peers.stream()
-                .flatMap(
-                    peer ->
-                        Stream.of(
-                            trafficRow(peer.id(), "sent", peer.sent(), count(peer.acknowledged())),
-                            trafficRow(peer.id(), "received", peer.received(), "")))));
+                .flatMap(peer ->
+                    Stream.of(
+                        trafficRow(peer.id(), "sent", peer.sent(), count(peer.acknowledged())),
+                        trafficRow(peer.id(), "received", peer.received(), "")))));
     if (!stats.endpoints().isEmpty()) {
       text.add(
           table(
@@ -64,12 +63,11 @@ final class TrunkStatus {
     stats
         .trunk()
         .refusals()
-        .forEach(
-            (kind, count) -> {
-              if (count > 0) {
-                notes.add(kind.label() + ": " + count(count));
-              }
-            });
+        .forEach((kind, count) -> {
+          if (count > 0) {
+            notes.add(kind.label() + ": " + count(count));
+          }
+        });
     if (stats.dropped() > 0) {
       notes.add("datagrams dropped: " + count(stats.dropped()));
     }

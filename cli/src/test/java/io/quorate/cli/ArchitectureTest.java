@@ -380,10 +380,9 @@ final class ArchitectureTest {
             .filter(each -> !each.getClasses().isEmpty());
     assertThat(packages)
         .isNotEmpty()
-        .allSatisfy(
-            each ->
-                assertThat(each.isAnnotatedWith("org.jspecify.annotations.NullMarked"))
-                    .as("package-info.java with @NullMarked in " + each.getName())
-                    .isTrue());
+        .allSatisfy(each ->
+            assertThat(each.isAnnotatedWith("org.jspecify.annotations.NullMarked"))
+                .as("package-info.java with @NullMarked in " + each.getName())
+                .isTrue());
   }
 }

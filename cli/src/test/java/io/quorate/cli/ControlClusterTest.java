@@ -136,7 +136,8 @@ final class ControlClusterTest {
         """
         control join 192.168.76.254:6651:6641 192.168.76.254:6652:6642 --name %s --tunnel-ip %s \
         --datapath netdev --ovs-rundir %s --certificate %s/s-cert.pem --key %<s/s-privkey.pem \
-        --trust %<s/pki/controllerca/cacert.pem"""
+        --trust %<s/pki/controllerca/cacert.pem\
+        """
             .formatted(each.name(), each.tunnelIp(), each.runDirectory(), root)
             .split(" ", -1);
     for (String outcome : List.of("is configured", "is unchanged")) {
@@ -225,9 +226,8 @@ final class ControlClusterTest {
         () ->
             attempt(controller, "switches").stream()
                     .flatMap(answer -> answer.objects("switches").stream())
-                    .filter(
-                        each ->
-                            each.text("status").equals("UP") && owner.test(each.text("controller")))
+                    .filter(each ->
+                        each.text("status").equals("UP") && owner.test(each.text("controller")))
                     .count()
                 == 3);
   }

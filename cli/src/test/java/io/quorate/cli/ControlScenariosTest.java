@@ -74,15 +74,14 @@ final class ControlScenariosTest extends TwoTenantLab {
     Guest deleted = boot(red, "deleted", "10.1.0.23", s1);
     String inPort = "in_port=" + ofport(s1, unplugged) + "[ ,]";
     assertThat(flows(s1)).containsPattern(inPort).contains(deleted.mac());
-    restart(
-        () -> {
-          s1.run("ovs-vsctl del-port " + unplugged.host().device());
-          try (ControlServer switchless = controllers.start("c2", false, 0)) {
-            switchless.ready().join();
-            new ControlClient(switchless.endpoint()).call("DELETE", "ports/" + deleted.port(), "");
-          }
-          assertThat(flows(s1)).contains(deleted.mac());
-        });
+    restart(() -> {
+      s1.run("ovs-vsctl del-port " + unplugged.host().device());
+      try (ControlServer switchless = controllers.start("c2", false, 0)) {
+        switchless.ready().join();
+        new ControlClient(switchless.endpoint()).call("DELETE", "ports/" + deleted.port(), "");
+      }
+      assertThat(flows(s1)).contains(deleted.mac());
+    });
     awaitActive(red1, s1);
 
     assertThat(flows(s1)).doesNotContainPattern(inPort).doesNotContain(deleted.mac());
@@ -322,11 +321,10 @@ final class ControlScenariosTest extends TwoTenantLab {
     traffic.assertReaches(guest.host().namespace(), "10.1.0.11");
     awaitActive(guest, s2);
 
-    restart(
-        () -> {
-          s2.run("ip link del " + guest.host().device());
-          replace.run();
-        });
+    restart(() -> {
+      s2.run("ip link del " + guest.host().device());
+      replace.run();
+    });
     traffic.assertReaches(guest.host().namespace(), "10.1.0.11");
   }
 }

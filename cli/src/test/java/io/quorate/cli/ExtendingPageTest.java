@@ -110,10 +110,8 @@ final class ExtendingPageTest {
   /** The sources whose classes are not on this module's class path. */
   private static String sourcePath() throws IOException {
     return sourceFolders().stream()
-        .filter(
-            each ->
-                each.endsWith("src/test/java")
-                    || each.startsWith(ROOT.resolve("libraries/testkit")))
+        .filter(each ->
+            each.endsWith("src/test/java") || each.startsWith(ROOT.resolve("libraries/testkit")))
         .map(Path::toString)
         .collect(Collectors.joining(File.pathSeparator));
   }

@@ -22,17 +22,17 @@ final class FatalRequestIT {
   /** Adds numbers. It loops at one word, and any other word ends it. */
   private static final String ADDER =
       """
-     import socket
-     port = socket.socket(type=socket.SOCK_DGRAM)
-     port.bind(("", 7000))
-     total = 0
-     while True:
-         word, client = port.recvfrom(100)
-         while word == b"loop":
-             pass
-         total += int(word)
-         port.sendto(str(total).encode(), client)
-     """;
+      import socket
+      port = socket.socket(type=socket.SOCK_DGRAM)
+      port.bind(("", 7000))
+      total = 0
+      while True:
+          word, client = port.recvfrom(100)
+          while word == b"loop":
+              pass
+          total += int(word)
+          port.sendto(str(total).encode(), client)
+      """;
 
   private final TypedFabric fabric = new TypedFabric();
 

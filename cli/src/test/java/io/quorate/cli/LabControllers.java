@@ -46,11 +46,10 @@ final class LabControllers implements AutoCloseable {
         ControlConfig.of(() -> link)
             .withName(name)
             .withListen(new Address("127.0.0.1", port))
-            .withLog(
-                line -> {
-                  log.add(line);
-                  System.err.println(name + ": " + line);
-                });
+            .withLog(line -> {
+              log.add(line);
+              System.err.println(name + ": " + line);
+            });
     for (LabSwitch each : dials ? lab.switches() : List.<LabSwitch>of()) {
       config =
           config.withDialledSwitch(
@@ -111,11 +110,10 @@ final class LabControllers implements AutoCloseable {
         var _ = inner.watch(-1).thenRun(() -> watchEnded.complete(true));
       }
       return gate.thenCompose(_ -> inner.watch(after))
-          .thenApply(
-              commits -> {
-                compactions.addAndGet(commits.isEmpty() ? 1 : 0);
-                return commits;
-              });
+          .thenApply(commits -> {
+            compactions.addAndGet(commits.isEmpty() ? 1 : 0);
+            return commits;
+          });
     }
 
     @Override

@@ -151,9 +151,8 @@ public final class LibraryUses {
           ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
         server.setSoTimeout(PATIENCE_MS);
         Future<Ovsdb> connecting =
-            threads.submit(
-                () ->
-                    Ovsdb.connect(server.getLocalSocketAddress(), Duration.ofMillis(PATIENCE_MS)));
+            threads.submit(() ->
+                Ovsdb.connect(server.getLocalSocketAddress(), Duration.ofMillis(PATIENCE_MS)));
         try (Socket socket = server.accept()) {
           socket.setSoTimeout(PATIENCE_MS);
           return (char) socket.getInputStream().read();

@@ -144,24 +144,22 @@ final class ListeningMachinesTest {
   @Test
   void redisClientsSeeALinearizableHistoryAlthoughOneHostRefusesAWrite() throws Exception {
     start("redis");
-    assertLinearizableUnderRandomFaults(
-        (writer, random, _) -> {
-          ProcessHandle refuser = redisOf("m2");
-          String forbid =
-              "ACL SETUSER default resetkeys %R~* %W~[^" + MovingClient.LASTING_KEY + "]";
-          String admin = "/proc/" + refuser.pid() + "/cwd/admin";
-          assertThat(new Shell(root).attempt(forbid, "redis-cli", "-s", admin).output())
-              .startsWith("OK");
-          NetworkNamespace.callIn(
-              machines.namespace("net"),
-              () -> {
-                writer.writeOnce();
-                return true;
-              });
-          Failure failure = Failure.values()[random.nextInt(Failure.values().length)];
-          strike(random.nextBoolean() ? "m1" : "m3", failure, () -> Wait.sleep(3_000));
-          Patience.until("h2 is not replaced", () -> !refuser.isAlive());
-        });
+    assertLinearizableUnderRandomFaults((writer, random, _) -> {
+      ProcessHandle refuser = redisOf("m2");
+      String forbid = "ACL SETUSER default resetkeys %R~* %W~[^" + MovingClient.LASTING_KEY + "]";
+      String admin = "/proc/" + refuser.pid() + "/cwd/admin";
+      assertThat(new Shell(root).attempt(forbid, "redis-cli", "-s", admin).output())
+          .startsWith("OK");
+      NetworkNamespace.callIn(
+          machines.namespace("net"),
+          () -> {
+            writer.writeOnce();
+            return true;
+          });
+      Failure failure = Failure.values()[random.nextInt(Failure.values().length)];
+      strike(random.nextBoolean() ? "m1" : "m3", failure, () -> Wait.sleep(3_000));
+      Patience.until("h2 is not replaced", () -> !refuser.isAlive());
+    });
   }
 
   @Test
@@ -169,19 +167,18 @@ final class ListeningMachinesTest {
     Path former = TestMachines.release("d9dec00fc");
     TestMachines.NAMES.forEach(each -> machines.launchers.put(each, former));
     start("redis");
-    assertLinearizableUnderRandomFaults(
-        (_, _, answers) -> {
-          for (String machine : TestMachines.NAMES) {
-            machines.stop(machine);
-            machines.launchers.remove(machine);
-            boot(machine);
-            awaitAllReady();
-            IntStream.range(0, answers.length()).forEach(each -> awaitAnswers(answers, each));
-          }
-          signal("STOP", "m1");
-          awaitAnswers(answers, 0);
-          signal("CONT", "m1");
-        });
+    assertLinearizableUnderRandomFaults((_, _, answers) -> {
+      for (String machine : TestMachines.NAMES) {
+        machines.stop(machine);
+        machines.launchers.remove(machine);
+        boot(machine);
+        awaitAllReady();
+        IntStream.range(0, answers.length()).forEach(each -> awaitAnswers(answers, each));
+      }
+      signal("STOP", "m1");
+      awaitAnswers(answers, 0);
+      signal("CONT", "m1");
+    });
   }
 
   private ProcessHandle redisOf(String machine) {
@@ -210,16 +207,15 @@ final class ListeningMachinesTest {
       for (int index = 0; index < 6; index++) {
         MovingClient client = new MovingClient(PORT, random.nextLong(), history, names, answers);
         clients.add(
-            threads.submit(
-                () ->
-                    NetworkNamespace.callIn(
-                        machines.namespace("net"),
-                        () -> {
-                          while (!threads.isShutdown()) {
-                            client.visitAMachine();
-                          }
-                          return true;
-                        })));
+            threads.submit(() ->
+                NetworkNamespace.callIn(
+                    machines.namespace("net"),
+                    () -> {
+                      while (!threads.isShutdown()) {
+                        client.visitAMachine();
+                      }
+                      return true;
+                    })));
       }
       awaitAnswers(answers, 0);
       prelude.play(new MovingClient(PORT, seed, history, names, answers), random, answers);
@@ -364,12 +360,11 @@ final class ListeningMachinesTest {
 
   private void await(String machine, BooleanSupplier condition) {
     boolean holds =
-        Patience.comesTrue(
-            () -> {
-              Wait.sleep(300);
-              assertThat(machines.hasEnded(machine)).as(() -> machines.log(machine)).isFalse();
-              return condition.getAsBoolean();
-            });
+        Patience.comesTrue(() -> {
+          Wait.sleep(300);
+          assertThat(machines.hasEnded(machine)).as(() -> machines.log(machine)).isFalse();
+          return condition.getAsBoolean();
+        });
     assertThat(holds).as(() -> machines.log(machine) + readiness(machine)).isTrue();
   }
 

@@ -137,13 +137,12 @@ final class LiveMachinesTest {
         .content()
         .contains("\"answers-per-second\":", "\"latency-ns\":");
     assertThat(LiveRunDirectory.replay(root.resolve("run")))
-        .satisfies(
-            replayed -> {
-              assertThat(replayed.isFine()).isTrue();
-              assertThat(replayed.instances())
-                  .extracting(ReplayReport::instance)
-                  .contains("S3-0-1.inputs", "S3-0-2.inputs");
-            });
+        .satisfies(replayed -> {
+          assertThat(replayed.isFine()).isTrue();
+          assertThat(replayed.instances())
+              .extracting(ReplayReport::instance)
+              .contains("S3-0-1.inputs", "S3-0-2.inputs");
+        });
     assertThat(new JoinedStatus(joined).lines())
         .filteredOn(line -> line.contains("1 of 1 host in step"))
         .hasSize(3);
@@ -423,10 +422,9 @@ final class LiveMachinesTest {
             Workload.parse("memcached-retry:clients=1,keys=4,think=50ms,timeout=500ms"),
             new FaultSchedule(
                 LongStream.range(0, 900)
-                    .mapToObj(
-                        n ->
-                            new TimedFault(
-                                n * SECOND_NS, SECOND_NS / 2, new Fault.ClockRate("S3", 1.1)))
+                    .mapToObj(n ->
+                        new TimedFault(
+                            n * SECOND_NS, SECOND_NS / 2, new Fault.ClockRate("S3", 1.1)))
                     .toList()),
             1,
             Duration.ofHours(1).toNanos());

@@ -73,11 +73,10 @@ final class MachineImagesTest {
 
     machines.stop("m3");
     assertThat(ask("INCRBY counter 41")).isEqualTo(":41");
-    await(
-        () ->
-            ask("SET filler " + "x".repeat(50_000)).equals("+OK")
-                && isTrimmed("m1")
-                && isTrimmed("m2"));
+    await(() ->
+        ask("SET filler " + "x".repeat(50_000)).equals("+OK")
+            && isTrimmed("m1")
+            && isTrimmed("m2"));
     boot("m3", alike);
     Path loaded =
         RunFile.HOSTS.in(machines.runDirectory("m3", NAME)).resolve("h3" + DatagramLog.LOADED);
@@ -161,12 +160,10 @@ final class MachineImagesTest {
 
   private void awaitAllInStep() {
     await(() -> machines.log("m1").contains("m1 runs S"));
-    await(
-        () -> {
-          Wait.sleep(200);
-          return status().stream().filter(line -> line.contains("1 of 1 host in step")).count()
-              == 3;
-        });
+    await(() -> {
+      Wait.sleep(200);
+      return status().stream().filter(line -> line.contains("1 of 1 host in step")).count() == 3;
+    });
   }
 
   private void await(BooleanSupplier condition) {

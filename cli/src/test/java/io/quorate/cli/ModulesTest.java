@@ -180,10 +180,9 @@ final class ModulesTest {
       try (Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
         assertThat(files.filter(each -> each.endsWith("package-info.java")))
             .isNotEmpty()
-            .allSatisfy(
-                each ->
-                    assertThat(Files.readString(each))
-                        .containsAnyOf("<p>Offered to programs", "<p>Internal:"));
+            .allSatisfy(each ->
+                assertThat(Files.readString(each))
+                    .containsAnyOf("<p>Offered to programs", "<p>Internal:"));
       }
     }
   }

@@ -82,11 +82,10 @@ final class OneVerdictTest {
   private void assertAllFail(Invocation run, Invocation... others) throws IOException {
     String operation = operationIn(run.out());
     assertThat(Stream.concat(Stream.of(run, Invocation.of("check", place())), Stream.of(others)))
-        .allSatisfy(
-            each -> {
-              assertThat(each.exitCode()).as(each.toString()).isEqualTo(ExitCode.VIOLATION);
-              assertThat(operationIn(each.out())).isEqualTo(operation);
-            });
+        .allSatisfy(each -> {
+          assertThat(each.exitCode()).as(each.toString()).isEqualTo(ExitCode.VIOLATION);
+          assertThat(operationIn(each.out())).isEqualTo(operation);
+        });
     assertThat(operationIn(Invocation.of("explain", place(), "--json").out())).isEqualTo(operation);
     Path page = temp.resolve("page.html");
     assertThat(Invocation.of("view", place(), "--out", page).exitCode()).isZero();
@@ -228,11 +227,11 @@ final class OneVerdictTest {
         Files.writeString(
             temp.resolve("history.edn"),
             """
-        {:process 0, :type :invoke, :f :put, :value ["k" "a"], :quorate {:format 2, :model "kv"}}
-        {:process 0, :type :ok, :f :put, :value ["k" "a"]}
-        {:process 0, :type :invoke, :f :get, :value ["k" nil]}
-        {:process 0, :type :fail, :f :get, :value ["k" nil], :error "error busy"}
-        """);
+            {:process 0, :type :invoke, :f :put, :value ["k" "a"], :quorate {:format 2, :model "kv"}}
+            {:process 0, :type :ok, :f :put, :value ["k" "a"]}
+            {:process 0, :type :invoke, :f :get, :value ["k" nil]}
+            {:process 0, :type :fail, :f :get, :value ["k" nil], :error "error busy"}
+            """);
 
     assertThat(Invocation.of("check", file).out()).contains("unknown", "only writes succeeded");
   }

@@ -108,9 +108,8 @@ final class OperationsPageTest {
   private Invocation node(String line) {
     return Invocation.of(
         Stream.of(("node " + line).split(" ", -1))
-            .map(
-                word ->
-                    word.matches(".*[.](yaml|backup)|data-.|old-.") ? folder.resolve(word) : word)
+            .map(word ->
+                word.matches(".*[.](yaml|backup)|data-.|old-.") ? folder.resolve(word) : word)
             .toArray());
   }
 

@@ -22,13 +22,13 @@ final class OtherSystemsIT {
   /** The arguments are the command that runs Quorate. */
   private static final String SERVERS =
       """
-    getconf GNU_LIBC_VERSION
-    for each in redis memcached; do
-      recipe=examples/servers/$each
-      "$@" run $recipe/fabric.yaml --tcp --server $recipe/serve --requests $recipe/requests \\
-        --workload $each:think=20ms --duration 300ms --no-out
-    done
-    """;
+      getconf GNU_LIBC_VERSION
+      for each in redis memcached; do
+        recipe=examples/servers/$each
+        "$@" run $recipe/fabric.yaml --tcp --server $recipe/serve --requests $recipe/requests \\
+          --workload $each:think=20ms --duration 300ms --no-out
+      done
+      """;
 
   @Test
   void theCasesAndTheServersPassOnThisKernel() throws IOException, InterruptedException {

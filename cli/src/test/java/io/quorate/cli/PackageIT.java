@@ -336,22 +336,21 @@ final class PackageIT {
     for (Path page : pages) {
       texts.put(page, Files.readString(page));
     }
-    texts.forEach(
-        (page, text) -> {
-          for (MatchResult link : reference.matcher(text).results().toList()) {
-            String name = site.relativize(page) + ": " + link.group();
-            if (link.group(2).matches("\\w+://.*")) {
-              assertThat(link.group(1)).as(name).isEqualTo("a");
-              continue;
-            }
-            Path target =
-                link.group(2).isEmpty() ? page : page.resolveSibling(link.group(2)).normalize();
-            assertThat(target).as(name).isRegularFile();
-            if (link.group(3) != null) {
-              assertThat(texts.get(target)).as(name).contains(" id=\"" + link.group(3) + "\"");
-            }
-          }
-        });
+    texts.forEach((page, text) -> {
+      for (MatchResult link : reference.matcher(text).results().toList()) {
+        String name = site.relativize(page) + ": " + link.group();
+        if (link.group(2).matches("\\w+://.*")) {
+          assertThat(link.group(1)).as(name).isEqualTo("a");
+          continue;
+        }
+        Path target =
+            link.group(2).isEmpty() ? page : page.resolveSibling(link.group(2)).normalize();
+        assertThat(target).as(name).isRegularFile();
+        if (link.group(3) != null) {
+          assertThat(texts.get(target)).as(name).contains(" id=\"" + link.group(3) + "\"");
+        }
+      }
+    });
   }
 
   @Tag("long")

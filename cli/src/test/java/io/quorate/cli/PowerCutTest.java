@@ -111,13 +111,12 @@ final class PowerCutTest {
 
   private static void awaitStatus(JoinedFabric joined, String text, int lines) {
     assertThat(
-            Patience.comesTrue(
-                () -> {
-                  Wait.sleep(500);
-                  return new JoinedStatus(joined)
-                          .lines().stream().filter(each -> each.contains(text)).count()
-                      == lines;
-                }))
+            Patience.comesTrue(() -> {
+              Wait.sleep(500);
+              return new JoinedStatus(joined)
+                      .lines().stream().filter(each -> each.contains(text)).count()
+                  == lines;
+            }))
         .as(() -> String.join("\n", new JoinedStatus(joined).lines()))
         .isTrue();
   }

@@ -57,13 +57,13 @@ final class QualifyVerbTest {
   /** A server in Python that sends {@code reply} from the socket {@code by}. */
   private static String python(String reply, String by) {
     return """
-        exec python3 -c 'import os, socket
-        own, other = socket.socket(type=socket.SOCK_DGRAM), socket.socket(type=socket.SOCK_DGRAM)
-        own.bind((os.environ["HOST_ADDRESS"], int(os.environ["SERVICE_PORT"])))
-        while True:
-            request, sender = own.recvfrom(999)
-            %s.sendto(%s, sender)'
-        """
+    exec python3 -c 'import os, socket
+    own, other = socket.socket(type=socket.SOCK_DGRAM), socket.socket(type=socket.SOCK_DGRAM)
+    own.bind((os.environ["HOST_ADDRESS"], int(os.environ["SERVICE_PORT"])))
+    while True:
+        request, sender = own.recvfrom(999)
+        %s.sendto(%s, sender)'
+    """
         .formatted(by, reply);
   }
 

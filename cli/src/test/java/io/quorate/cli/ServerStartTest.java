@@ -25,20 +25,20 @@ final class ServerStartTest {
 
   private static final String ECHO =
       """
-    import ctypes, itertools, os, socket, struct, time
-    port = socket.socket(type=socket.SOCK_DGRAM)
-    BEGINNING
-    port.bind(("", int(os.environ["SERVICE_PORT"])))
-    while True:
-        port.sendto(*port.recvfrom(100))
-    """;
+      import ctypes, itertools, os, socket, struct, time
+      port = socket.socket(type=socket.SOCK_DGRAM)
+      BEGINNING
+      port.bind(("", int(os.environ["SERVICE_PORT"])))
+      while True:
+          port.sendto(*port.recvfrom(100))
+      """;
 
   /** The filter has one instruction, which allows every call. */
   private static final String CONFINE =
       """
-    allow = ctypes.c_uint64(0x7FFF0000 << 32 | 6)
-    assert ctypes.CDLL(None).prctl(22, 2, struct.pack("HP", 1, ctypes.addressof(allow))) == 0
-    """;
+      allow = ctypes.c_uint64(0x7FFF0000 << 32 | 6)
+      assert ctypes.CDLL(None).prctl(22, 2, struct.pack("HP", 1, ctypes.addressof(allow))) == 0
+      """;
 
   private static final String CLIENT =
       "echo hi | socat -t 20 - udp:$SERVICE_ADDRESS:$SERVICE_PORT,readbytes=3 | grep hi";

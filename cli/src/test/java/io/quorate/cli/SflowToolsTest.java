@@ -43,12 +43,12 @@ final class SflowToolsTest {
             directory.resolve("fabric.yaml"),
             Files.readString(Invocation.ROOT.resolve("fabrics/wan-three.yaml"))
                 + """
-        flows: ["add-flow S3 priority=60000,in_port=h9,udp,actions=drop"]
-        sampling:
-          flows:
-            - {name: service, match: "udp,tp_dst=7000", on: S3, one-in: 4}
-            - {name: lost, match: dropped, one-in: 1}
-        """);
+                flows: ["add-flow S3 priority=60000,in_port=h9,udp,actions=drop"]
+                sampling:
+                  flows:
+                    - {name: service, match: "udp,tp_dst=7000", on: S3, one-in: 4}
+                    - {name: lost, match: dropped, one-in: 1}
+                """);
     Invocation run =
         Invocation.of(
             "run",
@@ -113,12 +113,12 @@ final class SflowToolsTest {
         Files.writeString(
             directory.resolve("sfacctd.conf"),
             """
-        sfacctd_ip: 127.0.0.1
-        sfacctd_port: %s
-        plugins: memory
-        imt_path: %s
-        aggregate: src_host, dst_host, src_port, dst_port, sampling_rate
-        """
+            sfacctd_ip: 127.0.0.1
+            sfacctd_port: %s
+            plugins: memory
+            imt_path: %s
+            aggregate: src_host, dst_host, src_port, dst_port, sampling_rate
+            """
                 .formatted(port, pipe));
     Process daemon = start("sfacctd", "-f", configuration.toString());
     try {

@@ -161,9 +161,8 @@ final class StorePageTest {
     return Invocation.of(
         Stream.of(command.split(" ", -1))
             .skip(1)
-            .map(
-                word ->
-                    word.matches(".*[.](db|yaml)|restored|imported") ? folder.resolve(word) : word)
+            .map(word ->
+                word.matches(".*[.](db|yaml)|restored|imported") ? folder.resolve(word) : word)
             .toArray());
   }
 }

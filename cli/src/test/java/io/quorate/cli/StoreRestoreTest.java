@@ -179,10 +179,9 @@ final class StoreRestoreTest {
     for (String member : List.of("m0", "m1")) {
       try (Stream<Path> files = Files.walk(folder.resolve(member))) {
         assertThat(files)
-            .allSatisfy(
-                each ->
-                    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(each)))
-                        .endsWith("------"));
+            .allSatisfy(each ->
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(each)))
+                    .endsWith("------"));
       }
     }
   }

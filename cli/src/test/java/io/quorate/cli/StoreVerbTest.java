@@ -141,10 +141,9 @@ final class StoreVerbTest {
   @Test
   void theProcessLogsAndExitsWhenItsDiskIsLost() throws Exception {
     FutureTask<Invocation> process =
-        new FutureTask<>(
-            () ->
-                Invocation.inFreshJvm(
-                    folder, Invocation.BRIEF, "store", "a.yaml", "--duration", "5min"));
+        new FutureTask<>(() ->
+            Invocation.inFreshJvm(
+                folder, Invocation.BRIEF, "store", "a.yaml", "--duration", "5min"));
     Thread.startVirtualThread(process);
     while (!process.isDone() && !call("node status @a.yaml").out().contains("leader    1")) {
       Thread.sleep(50);

@@ -22,11 +22,10 @@ final class SweepTables {
     List<String> names = rows.getFirst();
     return rows.stream()
         .skip(1)
-        .map(
-            row ->
-                IntStream.range(0, Math.max(names.size(), row.size()))
-                    .boxed()
-                    .collect(Collectors.toMap(names::get, row::get)))
+        .map(row ->
+            IntStream.range(0, Math.max(names.size(), row.size()))
+                .boxed()
+                .collect(Collectors.toMap(names::get, row::get)))
         .toList();
   }
 

@@ -14,10 +14,10 @@ final class TestDisk implements AutoCloseable {
   /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: nothing more reaches the device. */
   private static final String SHUT_DOWN =
       """
-     import fcntl, os, struct, sys
-     for each in sys.argv[1:]:
-         fcntl.ioctl(os.open(each, os.O_RDONLY), 0x8004587D, struct.pack("I", 2))
-     """;
+      import fcntl, os, struct, sys
+      for each in sys.argv[1:]:
+          fcntl.ioctl(os.open(each, os.O_RDONLY), 0x8004587D, struct.pack("I", 2))
+      """;
 
   final Path path;
   private final String image;

@@ -109,16 +109,13 @@ abstract class TwoTenantLab {
         "a BFD session is not up",
         () ->
             api.call("GET", "switches", "").objects("switches").stream()
-                .allMatch(
-                    each ->
-                        each.text("status").equals("UP")
-                            && each.objects("interfaces").stream()
-                                    .filter(
-                                        it ->
-                                            TunnelWatch.isPortName(it.text("name"))
-                                                && it.flag("up"))
-                                    .count()
-                                == 2));
+                .allMatch(each ->
+                    each.text("status").equals("UP")
+                        && each.objects("interfaces").stream()
+                                .filter(
+                                    it -> TunnelWatch.isPortName(it.text("name")) && it.flag("up"))
+                                .count()
+                            == 2));
     // One round for the switches to get their guards, and one for the store to know of that.
     api.awaitInstalled();
     api.awaitInstalled();

@@ -126,11 +126,10 @@ final class TypedFabric implements AutoCloseable {
   void awaitStatus(String regex) {
     Pattern wanted = Pattern.compile(regex);
     assertThat(
-            Patience.comesTrue(
-                () -> {
-                  Wait.sleep(200);
-                  return wanted.matcher(status()).find();
-                }))
+            Patience.comesTrue(() -> {
+              Wait.sleep(200);
+              return wanted.matcher(status()).find();
+            }))
         .as(() -> regex + " is not in " + status())
         .isTrue();
   }

@@ -119,11 +119,10 @@ final class JGroupsRaftAloneTest {
 
   private Member elect(List<Member> view) throws InterruptedException {
     install(view);
-    await(
-        () ->
-            view.stream().anyMatch(each -> each.raft.isLeader())
-                && view.stream().map(each -> each.raft.leader()).distinct().count() == 1
-                && view.stream().noneMatch(each -> each.election.isVotingThreadRunning()));
+    await(() ->
+        view.stream().anyMatch(each -> each.raft.isLeader())
+            && view.stream().map(each -> each.raft.leader()).distinct().count() == 1
+            && view.stream().noneMatch(each -> each.election.isVotingThreadRunning()));
     return view.stream().filter(each -> each.raft.isLeader()).findFirst().orElseThrow();
   }
 
@@ -191,11 +190,10 @@ final class JGroupsRaftAloneTest {
     long votedTerm = vote.<RaftHeader>getHeader(voter.election.getId()).currTerm();
 
     await(() -> !held.isEmpty()); // The next round has begun, and its vote is held too.
-    await(
-        () -> {
-          coordinator.node.up(vote); // Again only if it came between two rounds.
-          return coordinator.raft.leader() != null;
-        });
+    await(() -> {
+      coordinator.node.up(vote); // Again only if it came between two rounds.
+      return coordinator.raft.leader() != null;
+    });
 
     assertThat(coordinator.raft.currentTerm()).isGreaterThan(votedTerm);
   }

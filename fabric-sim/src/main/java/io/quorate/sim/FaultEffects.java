@@ -161,9 +161,8 @@ final class FaultEffects {
   private ServedPort server(String name) {
     return cables.values().stream()
         .flatMap(cable -> Stream.of(cable.forth().from(), cable.forth().to()))
-        .map(
-            node ->
-                node instanceof HostNode host && host.name().equals(name) ? host.server() : null)
+        .map(node ->
+            node instanceof HostNode host && host.name().equals(name) ? host.server() : null)
         .filter(Objects::nonNull)
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("no service host is named " + name));

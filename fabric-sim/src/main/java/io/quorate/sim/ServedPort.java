@@ -214,14 +214,13 @@ public final class ServedPort implements DatagramHandler {
       }
     } else if (!unsent.isEmpty()) {
       long sender = socket;
-      pace.accept(
-          () -> {
-            if (sender == socket) {
-              send(unsent.remove());
-              send();
-              serve();
-            }
-          });
+      pace.accept(() -> {
+        if (sender == socket) {
+          send(unsent.remove());
+          send();
+          serve();
+        }
+      });
     }
   }
 

@@ -178,12 +178,11 @@ public final class SimulatedConnection implements WatchedStream {
         return;
       }
       StreamEdge edge = Objects.requireNonNull(instance.logic().hostSide().streams());
-      down.signal(
-          () -> {
-            if (!isClosed) {
-              handler.connected();
-            }
-          });
+      down.signal(() -> {
+        if (!isClosed) {
+          handler.connected();
+        }
+      });
       instance.sockets.add(onDeath);
       instance.act(() -> wake = edge.accept(this));
     }

@@ -186,11 +186,10 @@ public final class SimulatedController implements SwitchControl {
   public void wiped(SwitchNode node) {
     session(node.name())
         .channel
-        .toController(
-            () -> {
-              listener.arrived(node.name(), Message.FLOW_REMOVED, () -> "all entries");
-              switches.flowLost(node.name());
-            });
+        .toController(() -> {
+          listener.arrived(node.name(), Message.FLOW_REMOVED, () -> "all entries");
+          switches.flowLost(node.name());
+        });
   }
 
   @Override
@@ -238,24 +237,22 @@ public final class SimulatedController implements SwitchControl {
         .forEach(port -> ports.put(port.number(), node.isLive(port.number())));
     int entries = node.pipeline().entries().size();
     session.channel.open();
-    session.channel.toController(
-        () -> {
-          listener.arrived(node.name(), Message.CONNECT, () -> entries + " entries");
-          ports.forEach(
-              (port, up) -> send(controller.portStatus(node.name(), port, up, simulator.nowNs())));
-          switches.connected(node.name());
-        });
+    session.channel.toController(() -> {
+      listener.arrived(node.name(), Message.CONNECT, () -> entries + " entries");
+      ports.forEach(
+          (port, up) -> send(controller.portStatus(node.name(), port, up, simulator.nowNs())));
+      switches.connected(node.name());
+    });
   }
 
   private void report(
       SwitchNode node, Message kind, Supplier<String> description, Supplier<Output> event) {
     session(node.name())
         .channel
-        .toController(
-            () -> {
-              listener.arrived(node.name(), kind, description);
-              send(event.get());
-            });
+        .toController(() -> {
+          listener.arrived(node.name(), kind, description);
+          send(event.get());
+        });
   }
 
   private void collectMessages(Output output) {
@@ -333,22 +330,20 @@ public final class SimulatedController implements SwitchControl {
     @Override
     public CompletableFuture<Void> apply(Update update) {
       return call(() -> install(update))
-          .thenAccept(
-              isInstalled -> {
-                if (!isInstalled) {
-                  throw new IllegalStateException("the switch is full");
-                }
-              });
+          .thenAccept(isInstalled -> {
+            if (!isInstalled) {
+              throw new IllegalStateException("the switch is full");
+            }
+          });
     }
 
     @Override
     public void send(PacketOut out) {
       if (node.lane(out.port()) != null) {
-        channel.toSwitch(
-            () -> {
-              listener.arrived(node.name(), Message.PACKET_OUT, () -> PacketText.of(out.frame()));
-              node.output(out.port(), out.frame());
-            });
+        channel.toSwitch(() -> {
+          listener.arrived(node.name(), Message.PACKET_OUT, () -> PacketText.of(out.frame()));
+          node.output(out.port(), out.frame());
+        });
       }
     }
 
@@ -359,11 +354,10 @@ public final class SimulatedController implements SwitchControl {
 
     private <T> CompletableFuture<T> call(Supplier<T> request) {
       CompletableFuture<T> answer = new CompletableFuture<>();
-      channel.toSwitch(
-          () -> {
-            T value = request.get();
-            channel.toController(() -> answer.complete(value));
-          });
+      channel.toSwitch(() -> {
+        T value = request.get();
+        channel.toController(() -> answer.complete(value));
+      });
       return answer;
     }
   }

@@ -134,13 +134,12 @@ public final class SimulatedDisk implements LogDisk, EventTarget {
 
   @Override
   public void sync(Runnable done) {
-    content.sync(
-        () -> {
-          reportDurable();
-          if (owner != null) {
-            owner.synced(done);
-          }
-        });
+    content.sync(() -> {
+      reportDurable();
+      if (owner != null) {
+        owner.synced(done);
+      }
+    });
   }
 
   private void beginSync(Runnable completion) {

@@ -166,9 +166,8 @@ public final class SimulatedFabric {
     this.control = controller;
     fabric
         .switches()
-        .forEach(
-            each ->
-                switches.put(each.name(), new SwitchNode(simulator, each, controller, _ -> null)));
+        .forEach(each ->
+            switches.put(each.name(), new SwitchNode(simulator, each, controller, _ -> null)));
     wire();
   }
 

@@ -157,11 +157,10 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
    */
   public void failNextSync(Runnable failed) {
     Objects.requireNonNull(machine)
-        .failNextSync(
-            () -> {
-              failed.run();
-              return restartProcess();
-            });
+        .failNextSync(() -> {
+          failed.run();
+          return restartProcess();
+        });
   }
 
   /** Sets who is told of each step that a local host has finished. */
@@ -269,11 +268,10 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   /** Proposes an operator's reconfiguration. */
   void propose(Value change) {
-    act(
-        () -> {
-          watcher.changeAsked(this, change);
-          logic.step(new Event.Proposed(change));
-        });
+    act(() -> {
+      watcher.changeAsked(this, change);
+      logic.step(new Event.Proposed(change));
+    });
   }
 
   /** Sets the receiver of the replica's answers to {@link #propose}. */
@@ -283,11 +281,10 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   /** Gives a user's protocol a read. */
   void read(long read) {
-    act(
-        () -> {
-          watcher.readAsked(this, read);
-          Objects.requireNonNull(logic.protocol()).read(read);
-        });
+    act(() -> {
+      watcher.readAsked(this, read);
+      Objects.requireNonNull(logic.protocol()).read(read);
+    });
   }
 
   void reportReadsTo(ProtocolReaders receiver) {
@@ -296,11 +293,10 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   /** Tells a user's protocol which voters are wanted. */
   void change(List<Integer> voters) {
-    act(
-        () -> {
-          watcher.votersAsked(this);
-          Objects.requireNonNull(logic.protocol()).change(voters);
-        });
+    act(() -> {
+      watcher.votersAsked(this);
+      Objects.requireNonNull(logic.protocol()).change(voters);
+    });
   }
 
   /** The receiver gets the changes instead of the control plane, so the flows stay as they are. */

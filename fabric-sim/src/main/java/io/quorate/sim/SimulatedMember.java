@@ -269,11 +269,10 @@ final class SimulatedMember implements DiskOwner {
   @Override
   public void synced(Runnable done) {
     if (instance.isRunning()) {
-      instance.act(
-          () -> {
-            watcher.synced(instance, Objects.requireNonNull(disk).durable());
-            done.run();
-          });
+      instance.act(() -> {
+        watcher.synced(instance, Objects.requireNonNull(disk).durable());
+        done.run();
+      });
     } else {
       heldSync = done;
     }

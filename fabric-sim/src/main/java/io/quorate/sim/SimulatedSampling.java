@@ -62,9 +62,8 @@ public final class SimulatedSampling {
       if (settings.countersNs() > 0) {
         node.description()
             .ports()
-            .forEach(
-                port ->
-                    agent.add(PortCounters.poller(fabric, node, samplers.switchNumber(), port)));
+            .forEach(port ->
+                agent.add(PortCounters.poller(fabric, node, samplers.switchNumber(), port)));
         agent.add(switchPoller(node));
         repeat(simulator.nowNs(), settings.countersNs(), node, agent::poll);
       }

@@ -439,16 +439,15 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     instances.forEach(instance -> instance.conditionChanged("resumed"));
     control.resumed(this);
     members.stream().filter(SimulatedMember::isStopped).forEach(SimulatedMember::restart);
-    act(
-        () -> {
-          members.forEach(SimulatedMember::resume);
-          if (process != null && process.queue != null) {
-            process.queue.serve();
-          }
-          for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
-            receive(next.port(), next.frame());
-          }
-        });
+    act(() -> {
+      members.forEach(SimulatedMember::resume);
+      if (process != null && process.queue != null) {
+        process.queue.serve();
+      }
+      for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
+        receive(next.port(), next.frame());
+      }
+    });
   }
 
   @Override

@@ -236,9 +236,8 @@ final class BackupsTest {
     String before = cluster.read(1);
     List.of(1, 2, 3).forEach(cluster::crash);
     byte[] backup = backUpFiles(cluster.disk(1));
-    assertThatThrownBy(
-            () ->
-                new Founding(new BackupFormat(new ByteArrayInputStream(backup)), 1, 2, List.of(1)))
+    assertThatThrownBy(() ->
+            new Founding(new BackupFormat(new ByteArrayInputStream(backup)), 1, 2, List.of(1)))
         .hasMessage("this backup needs format 3, but the configuration has format: 2");
     restore(backup, 4);
     cluster.start(4);

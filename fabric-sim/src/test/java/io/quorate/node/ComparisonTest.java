@@ -222,19 +222,18 @@ final class ComparisonTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aDigestThatThrowsStopsNothing(boolean inBackground) {
-    found(
-        () ->
-            new Digested() {
-              @Override
-              public long digest() {
-                throw new StackOverflowError();
-              }
+    found(() ->
+        new Digested() {
+          @Override
+          public long digest() {
+            throw new StackOverflowError();
+          }
 
-              @Override
-              public LongSupplier freezeDigest() {
-                return inBackground ? this::digest : super.freezeDigest();
-              }
-            });
+          @Override
+          public LongSupplier freezeDigest() {
+            return inBackground ? this::digest : super.freezeDigest();
+          }
+        });
     runRounds();
 
     assertThat(comparisonsAt(1)).containsOnly(UNKNOWN);
@@ -244,15 +243,14 @@ final class ComparisonTest {
   @Test
   void aSlowDigestHoldsUpNoCommandAndIsRarelyComputed() {
     AtomicInteger digests = new AtomicInteger();
-    found(
-        () ->
-            new Digested() {
-              @Override
-              public LongSupplier freezeDigest() {
-                digests.incrementAndGet();
-                return super.freezeDigest();
-              }
-            });
+    found(() ->
+        new Digested() {
+          @Override
+          public LongSupplier freezeDigest() {
+            digests.incrementAndGet();
+            return super.freezeDigest();
+          }
+        });
     cluster.backgroundNs = Duration.ofSeconds(5).toNanos();
     cluster.runUntil(() -> digests.get() == 3);
 

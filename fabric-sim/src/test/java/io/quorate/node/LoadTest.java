@@ -34,11 +34,10 @@ final class LoadTest {
     cluster
         .group(id)
         .propose(new byte[bytes])
-        .thenRun(
-            () -> {
-              answered++;
-              keepProposing(id, bytes);
-            });
+        .thenRun(() -> {
+          answered++;
+          keepProposing(id, bytes);
+        });
   }
 
   /** The longest time without an answer until the future is done. */

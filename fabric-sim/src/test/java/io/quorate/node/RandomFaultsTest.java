@@ -132,11 +132,10 @@ final class RandomFaultsTest {
         cluster
             .group(id)
             .propose(payload(command), Duration.ofMillis(1L << draw(13)))
-            .thenApply(
-                result -> {
-                  answered = Math.max(answered, Integer.parseInt(text(result)));
-                  return result;
-                }));
+            .thenApply(result -> {
+              answered = Math.max(answered, Integer.parseInt(text(result)));
+              return result;
+            }));
     reads.put(cluster.group(anyMember()).read(bytes("")), answered);
   }
 
@@ -187,10 +186,9 @@ final class RandomFaultsTest {
   private void restart(List<Integer> ids) {
     ids.stream()
         .filter(id -> !haveThrown.remove(id))
-        .forEach(
-            id ->
-                assertThat(cluster.group(id).status().problem().orElse(""))
-                    .doesNotContain("stopped", "store is", "differs"));
+        .forEach(id ->
+            assertThat(cluster.group(id).status().problem().orElse(""))
+                .doesNotContain("stopped", "store is", "differs"));
     ids.forEach(failingMethods::remove);
     ids.forEach(cluster::crash);
     ids.forEach(cluster::start);
@@ -209,23 +207,20 @@ final class RandomFaultsTest {
     addressFaults.checkStranger();
     assertThat(journal).doesNotHaveDuplicates();
     members.forEach(id -> assertThat(cluster.read(id)).isEqualTo(String.join(" ", journal)));
-    commands.forEach(
-        (command, outcome) -> {
-          if (outcome.isCompletedExceptionally()) {
-            assertThat(outcome.exceptionNow()).isInstanceOf(RefusedException.class);
-            assertThat(journal).doesNotContain(command);
-          } else if (outcome.isDone()) {
-            assertThat(text(outcome.join()))
-                .isEqualTo(Integer.toString(journal.indexOf(command) + 1));
-          }
-        });
-    reads.forEach(
-        (read, atLeast) -> {
-          if (read.state() == Future.State.SUCCESS) {
-            assertThat(String.join(" ", journal)).startsWith(text(read.join()));
-            assertThat(text(read.join())).startsWith(String.join(" ", journal.subList(0, atLeast)));
-          }
-        });
+    commands.forEach((command, outcome) -> {
+      if (outcome.isCompletedExceptionally()) {
+        assertThat(outcome.exceptionNow()).isInstanceOf(RefusedException.class);
+        assertThat(journal).doesNotContain(command);
+      } else if (outcome.isDone()) {
+        assertThat(text(outcome.join())).isEqualTo(Integer.toString(journal.indexOf(command) + 1));
+      }
+    });
+    reads.forEach((read, atLeast) -> {
+      if (read.state() == Future.State.SUCCESS) {
+        assertThat(String.join(" ", journal)).startsWith(text(read.join()));
+        assertThat(text(read.join())).startsWith(String.join(" ", journal.subList(0, atLeast)));
+      }
+    });
   }
 
   /** Throws a checked exception undeclared from the method that is drawn for its node. */

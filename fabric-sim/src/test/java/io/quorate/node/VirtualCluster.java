@@ -170,11 +170,10 @@ final class VirtualCluster {
     return disks.computeIfAbsent(
         id,
         _ ->
-            new MemoryDisk(
-                done -> {
-                  syncs++;
-                  simulator.after(SYNC_NS + jitter(), () -> finishSync(id, done));
-                }));
+            new MemoryDisk(done -> {
+              syncs++;
+              simulator.after(SYNC_NS + jitter(), () -> finishSync(id, done));
+            }));
   }
 
   private void finishSync(int id, Runnable done) {

@@ -27,16 +27,14 @@ final class WatchingTest {
       byte[] frozen = query(question);
       return switch (text(question)) {
         case "large" ->
-            Optional.of(
-                () -> {
-                  viewsQueried++;
-                  return frozen;
-                });
+            Optional.of(() -> {
+              viewsQueried++;
+              return frozen;
+            });
         case "fail" ->
-            Optional.of(
-                () -> {
-                  throw new StackOverflowError();
-                });
+            Optional.of(() -> {
+              throw new StackOverflowError();
+            });
         default -> Optional.empty();
       };
     }

@@ -331,11 +331,10 @@ class FaultInjectionTest {
 
   @Test
   void a_name_that_the_fabric_lacks_is_refused_before_anything_is_scheduled() {
-    assertThatThrownBy(
-            () ->
-                schedule(
-                    new TimedFault(1, 1, new Fault.Crash("S1")),
-                    new TimedFault(1, 1, new Fault.LinkDown("S1-S9"))))
+    assertThatThrownBy(() ->
+            schedule(
+                new TimedFault(1, 1, new Fault.Crash("S1")),
+                new TimedFault(1, 1, new Fault.LinkDown("S1-S9"))))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("no link is named S1-S9");
     assertThat(simulator.pendingCount()).isZero();

@@ -167,12 +167,11 @@ class SimulatedMachinesTest {
       if (!running) {
         return;
       }
-      heardNs.forEach(
-          (other, atNs) -> {
-            if (world.simulator.nowNs() - atNs > 3_000 * MS) {
-              roster.lost(other, "silent");
-            }
-          });
+      heardNs.forEach((other, atNs) -> {
+        if (world.simulator.nowNs() - atNs > 3_000 * MS) {
+          roster.lost(other, "silent");
+        }
+      });
       Founding found = founding == null ? roster.founding() : null;
       if (found != null) {
         founding = found;

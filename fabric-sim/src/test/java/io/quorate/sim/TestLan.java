@@ -63,19 +63,18 @@ public final class TestLan {
       Simulator simulator, HostNode host, int to, byte[] payload, LongConsumer onReply) {
     long sentNs = simulator.nowNs();
     int sequence = (int) host.count(HostCount.FRAMES_OUT);
-    host.addHandler(
-        (frame, ip) -> {
-          int icmp = Icmp.at(frame, ip);
-          boolean isReply =
-              icmp >= 0
-                  && Icmp.type(frame, icmp) == Icmp.ECHO_REPLY
-                  && Icmp.sequence(frame, icmp) == sequence
-                  && Icmp.checksumVerifies(frame, ip, icmp);
-          if (isReply) {
-            onReply.accept(simulator.nowNs() - sentNs);
-          }
-          return isReply;
-        });
+    host.addHandler((frame, ip) -> {
+      int icmp = Icmp.at(frame, ip);
+      boolean isReply =
+          icmp >= 0
+              && Icmp.type(frame, icmp) == Icmp.ECHO_REPLY
+              && Icmp.sequence(frame, icmp) == sequence
+              && Icmp.checksumVerifies(frame, ip, icmp);
+      if (isReply) {
+        onReply.accept(simulator.nowNs() - sentNs);
+      }
+      return isReply;
+    });
     host.sendIp(Icmp.echoRequest(0, host.mac(), host.ipv4(), to, 1, sequence, payload), to);
   }
 

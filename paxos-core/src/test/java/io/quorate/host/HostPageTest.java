@@ -164,18 +164,17 @@ final class HostPageTest {
   void anApplyThatThrowsStopsNobody() throws IOException, InterruptedException {
     AtomicInteger applied = new AtomicInteger();
     ThreeReplicas group =
-        create(
-            () ->
-                new Tickets() {
-                  @Override
-                  public byte[] apply(byte[] command) {
-                    int call = applied.incrementAndGet();
-                    if (call == 7 || call == 31) {
-                      throw new IllegalStateException("no room, for once");
-                    }
-                    return super.apply(command);
-                  }
-                });
+        create(() ->
+            new Tickets() {
+              @Override
+              public byte[] apply(byte[] command) {
+                int call = applied.incrementAndGet();
+                if (call == 7 || call == 31) {
+                  throw new IllegalStateException("no room, for once");
+                }
+                return super.apply(command);
+              }
+            });
     ask(group);
     assertThat(applied).hasValueGreaterThan(31);
     stopAll(group);

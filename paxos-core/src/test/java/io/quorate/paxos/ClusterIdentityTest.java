@@ -143,9 +143,8 @@ final class ClusterIdentityTest {
     Peers restored =
         new Peers(
             Stream.of(1, 2, 3)
-                .map(
-                    node ->
-                        replica(hosts.config(node).withGroup(2), node == 3 ? hosts.copy(3) : first))
+                .map(node ->
+                    replica(hosts.config(node).withGroup(2), node == 3 ? hosts.copy(3) : first))
                 .toList());
     restored.go(200);
 

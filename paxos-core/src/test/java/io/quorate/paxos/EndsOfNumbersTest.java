@@ -75,11 +75,10 @@ final class EndsOfNumbersTest {
     Message prepare = new Message.Prepare(new Ballot(1, 2), Long.MAX_VALUE);
 
     assertThat(c.step(3, new Event.Received(from(2, prepare))))
-        .filteredOn(
-            effect ->
-                effect instanceof Effect.Send(_, Message.Promise promise)
-                    && promise.votes().isEmpty()
-                    && promise.last())
+        .filteredOn(effect ->
+            effect instanceof Effect.Send(_, Message.Promise promise)
+                && promise.votes().isEmpty()
+                && promise.last())
         .hasSize(1);
   }
 

@@ -173,10 +173,9 @@ class HostedGroupTest {
 
     assertThat(ask("get k")).isEqualTo("ok v");
     assertThat(IntStream.range(0, 200).mapToObj(_ -> restarted.step(new Event.Ticked())))
-        .allSatisfy(
-            effects ->
-                assertThat(effects)
-                    .noneMatch(each -> each instanceof Effect.Send send && send.to() == 9));
+        .allSatisfy(effects ->
+            assertThat(effects)
+                .noneMatch(each -> each instanceof Effect.Send send && send.to() == 9));
   }
 
   @Test
@@ -267,9 +266,8 @@ class HostedGroupTest {
     leader.heartbeat(out);
     assertThat(out)
         .singleElement()
-        .matches(
-            each ->
-                each instanceof Effect.Broadcast(Trust trust)
-                    && trust.watermark() == leader.nextSlot());
+        .matches(each ->
+            each instanceof Effect.Broadcast(Trust trust)
+                && trust.watermark() == leader.nextSlot());
   }
 }

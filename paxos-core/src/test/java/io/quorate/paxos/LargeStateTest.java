@@ -284,11 +284,10 @@ class LargeStateTest {
     peers.start(started(3, machine, peers.stored(3)));
 
     List<Integer> savedBySteps = new ArrayList<>();
-    peers.afterStep(
-        () -> {
-          savedBySteps.add(machine.saved);
-          machine.saved = 0;
-        });
+    peers.afterStep(() -> {
+      savedBySteps.add(machine.saved);
+      machine.saved = 0;
+    });
     peers.go(500);
 
     assertThat(savedBySteps).allMatch(entries -> entries < 10).anyMatch(entries -> entries > 0);

@@ -240,18 +240,16 @@ final class PublishedFaultsTest {
   @Test
   @DisplayName("T8: without incarnations in the promises, a forgotten one would make a leader")
   void withoutIncarnationsAForgottenPromiseIsCounted() {
-    assertThatThrownBy(
-            () ->
-                withTheOldPromise(
-                    promise ->
-                        new Message.Promise(
-                            promise.ballot(),
-                            promise.fromSlot(),
-                            promise.votes(),
-                            promise.nextSlot(),
-                            promise.last(),
-                            promise.watermark(),
-                            promise.heldFrom())))
+    assertThatThrownBy(() ->
+            withTheOldPromise(promise ->
+                new Message.Promise(
+                    promise.ballot(),
+                    promise.fromSlot(),
+                    promise.votes(),
+                    promise.nextSlot(),
+                    promise.last(),
+                    promise.watermark(),
+                    promise.heldFrom())))
         .hasMessageContaining("node 5: leads in 1.5, promised by");
   }
 

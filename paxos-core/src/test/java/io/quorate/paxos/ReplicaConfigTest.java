@@ -55,17 +55,16 @@ final class ReplicaConfigTest {
 
   @Test
   void quorumsAreForAsManyMembers() {
-    assertThatThrownBy(
-            () ->
-                new ReplicaConfig(
-                    1,
-                    1,
-                    List.of(1, 2),
-                    1,
-                    Quorums.majority(3),
-                    Timing.DEFAULT,
-                    Limits.DEFAULT,
-                    Durability.VOLATILE))
+    assertThatThrownBy(() ->
+            new ReplicaConfig(
+                1,
+                1,
+                List.of(1, 2),
+                1,
+                Quorums.majority(3),
+                Timing.DEFAULT,
+                Limits.DEFAULT,
+                Durability.VOLATILE))
         .hasMessageContaining("2 acceptors");
   }
 

@@ -79,15 +79,14 @@ public final class PorcupineTable {
   }
 
   private void round() {
-    rows.forEach(
-        (title, row) -> {
-          double emptyS = EmptyProgram.wallS();
-          double oursS = row.ours().time(root).wallS();
-          double peerS =
-              new WholeCommand(List.of(row.histories().toString()), 0, row.summary())
-                  .timeProgram(peer)
-                  .wallS();
-          samples.add(title, 1_000 * oursS, 1_000 * peerS, oursS / peerS, oursS / emptyS);
-        });
+    rows.forEach((title, row) -> {
+      double emptyS = EmptyProgram.wallS();
+      double oursS = row.ours().time(root).wallS();
+      double peerS =
+          new WholeCommand(List.of(row.histories().toString()), 0, row.summary())
+              .timeProgram(peer)
+              .wallS();
+      samples.add(title, 1_000 * oursS, 1_000 * peerS, oursS / peerS, oursS / emptyS);
+    });
   }
 }

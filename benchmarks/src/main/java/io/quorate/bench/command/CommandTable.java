@@ -94,16 +94,15 @@ public final class CommandTable {
   }
 
   private void round() {
-    commands.forEach(
-        (row, command) -> {
-          if (beside != null && otherIsFirst) {
-            measure(others, row, command.time(beside));
-          }
-          measure(ours, row, command.time(root));
-          if (beside != null && !otherIsFirst) {
-            measure(others, row, command.time(beside));
-          }
-        });
+    commands.forEach((row, command) -> {
+      if (beside != null && otherIsFirst) {
+        measure(others, row, command.time(beside));
+      }
+      measure(ours, row, command.time(root));
+      if (beside != null && !otherIsFirst) {
+        measure(others, row, command.time(beside));
+      }
+    });
     otherIsFirst = !otherIsFirst;
   }
 

@@ -61,10 +61,9 @@ record Cloud(int networks, int pluggedPerNetwork) {
     for (LabSwitch each : lab.switches()) {
       plugged().stream()
           .filter(port -> port.switchIn(lab).equals(each))
-          .map(
-              port ->
-                  " -- add-port br-int %s -- set interface %<s type=dummy external_ids:iface-id=%<s"
-                      .formatted(port.name()))
+          .map(port ->
+              " -- add-port br-int %s -- set interface %<s type=dummy external_ids:iface-id=%<s"
+                  .formatted(port.name()))
           .gather(Gatherers.windowFixed(INTERFACES_PER_COMMAND))
           .forEach(some -> each.run("ovs-vsctl" + String.join("", some)));
     }

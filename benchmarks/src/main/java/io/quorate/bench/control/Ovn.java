@@ -84,13 +84,13 @@ final class Ovn implements NetworkController {
         """
          -- ls-add n%1$s -- lrp-add r%2$s r2n%1$s %3$s %4$s1/24 -- lsp-add n%1$s n2r%1$s \
         -- lsp-set-type n2r%1$s router -- lsp-set-addresses n2r%1$s router \
-        -- lsp-set-options n2r%1$s router-port=r2n%1$s"""
+        -- lsp-set-options n2r%1$s router-port=r2n%1$s\
+        """
             .formatted(network, router, new Vm(network, 0xff).mac(), Cloud.prefix(network));
     return Cloud.portsOf(network)
-        .map(
-            port ->
-                " -- lsp-add n%1$s %2$s -- lsp-set-addresses %2$s '%3$s %4$s' -- lsp-set-port-security %2$s '%3$s %4$s'"
-                    .formatted(network, port.name(), port.mac(), port.ip()))
+        .map(port ->
+            " -- lsp-add n%1$s %2$s -- lsp-set-addresses %2$s '%3$s %4$s' -- lsp-set-port-security %2$s '%3$s %4$s'"
+                .formatted(network, port.name(), port.mac(), port.ip()))
         .collect(Collectors.joining("", routed, ""));
   }
 
@@ -103,7 +103,8 @@ final class Ovn implements NetworkController {
     transact(
         """
         {"op":"wait","table":"Logical_Switch_Port","where":[["type","==",""],["up","!=",true]],
-         "columns":["name"],"until":"==","rows":[]}""");
+         "columns":["name"],"until":"==","rows":[]}\
+        """);
   }
 
   @Override
@@ -113,7 +114,8 @@ final class Ovn implements NetworkController {
         {"op":"insert","table":"Logical_Switch_Port","uuid-name":"p",
          "row":{"name":"%s","addresses":"%s","port_security":"%<s"}},
         {"op":"mutate","table":"Logical_Switch","where":[["name","==","n%s"]],
-         "mutations":[["ports","insert",["named-uuid","p"]]]}"""
+         "mutations":[["ports","insert",["named-uuid","p"]]]}\
+        """
             .formatted(port.name(), port.mac() + " " + port.ip(), port.network()));
   }
 

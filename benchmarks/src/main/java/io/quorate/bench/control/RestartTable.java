@@ -39,7 +39,8 @@ public final class RestartTable {
   private static final String LISTENERS =
       """
       {openflow: '%s:6653', ovsdb: '%<s:6640',
-       tls: {certificate: lab.pem, key: lab.key, trust: ca.pem}}"""
+       tls: {certificate: lab.pem, key: lab.key, trust: ca.pem}}\
+      """
           .formatted(SwitchLab.CONTROL_ADDRESS);
 
   /** RSA, as ovs-pki makes them. */

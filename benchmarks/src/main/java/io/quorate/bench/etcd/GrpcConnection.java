@@ -110,9 +110,8 @@ final class GrpcConnection {
     }
     out.setMedium(start, out.writerIndex() - start - FRAME_HEADER_BYTES);
     ByteBuf bytes = Unpooled.buffer(PREFIX_BYTES + requests.getFirst().getSerializedSize());
-    requests.forEach(
-        each ->
-            bytes.writeByte(0).writeInt(each.getSerializedSize()).writeBytes(each.toByteArray()));
+    requests.forEach(each ->
+        bytes.writeByte(0).writeInt(each.getSerializedSize()).writeBytes(each.toByteArray()));
     unsent.add(new Data(stream, bytes, isLast));
     sendData();
   }

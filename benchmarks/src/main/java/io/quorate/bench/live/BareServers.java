@@ -32,9 +32,8 @@ final class BareServers {
   /** The first host of each member's switch, in the order of the members. */
   static List<Host> hosts(Fabric fabric) {
     return fabric.group().members().stream()
-        .flatMap(
-            member ->
-                fabric.hosts().stream().filter(host -> host.attachedTo().equals(member)).limit(1))
+        .flatMap(member ->
+            fabric.hosts().stream().filter(host -> host.attachedTo().equals(member)).limit(1))
         .toList();
   }
 }

@@ -91,49 +91,46 @@ final class LoadGenerator implements AutoCloseable {
 
   /** Changes the load and resets the counters. */
   void ask(Pace next) {
-    onThread(
-        () -> {
-          pace = next;
-          while (sessions.size() < next.sessions()) {
-            int host = sessions.size() % hosts.size();
-            int number = sessions.size() / hosts.size();
-            long id = SessionId.ofClient(hosts.get(host).mac(), number);
-            sessions.add(new Session(host, id));
-          }
-          for (; connected < next.sessions(); connected++) {
-            Session session = sessions.get(connected);
-            ports.connect(hosts.get(session.host), session.id);
-          }
-          long now = System.nanoTime();
-          for (int i = active; i < next.sessions(); i++) {
-            sessions.get(i).askNs = now;
-          }
-          active = next.sessions();
-          reset(now);
-        });
+    onThread(() -> {
+      pace = next;
+      while (sessions.size() < next.sessions()) {
+        int host = sessions.size() % hosts.size();
+        int number = sessions.size() / hosts.size();
+        long id = SessionId.ofClient(hosts.get(host).mac(), number);
+        sessions.add(new Session(host, id));
+      }
+      for (; connected < next.sessions(); connected++) {
+        Session session = sessions.get(connected);
+        ports.connect(hosts.get(session.host), session.id);
+      }
+      long now = System.nanoTime();
+      for (int i = active; i < next.sessions(); i++) {
+        sessions.get(i).askNs = now;
+      }
+      active = next.sessions();
+      reset(now);
+    });
   }
 
   /** Closes the sockets of clients that have no load. */
   void disconnect() {
-    onThread(
-        () -> {
-          ports.disconnect();
-          connected = 0;
-          sessions.forEach(session -> session.waits = false);
-        });
+    onThread(() -> {
+      ports.disconnect();
+      connected = 0;
+      sessions.forEach(session -> session.waits = false);
+    });
   }
 
   /** Returns and resets the counters. */
   Figures figures() {
     Figures[] out = new Figures[1];
-    onThread(
-        () -> {
-          long now = System.nanoTime();
-          long cpu = threadCpuNs() - beganCpuNs;
-          long quiet = Math.max(silence, now - lastNs);
-          out[0] = new Figures(answered, now - beganNs, cpu, latencies, quiet);
-          reset(now);
-        });
+    onThread(() -> {
+      long now = System.nanoTime();
+      long cpu = threadCpuNs() - beganCpuNs;
+      long quiet = Math.max(silence, now - lastNs);
+      out[0] = new Figures(answered, now - beganNs, cpu, latencies, quiet);
+      reset(now);
+    });
     return out[0];
   }
 

@@ -55,14 +55,13 @@ final class RawClientPorts implements AutoCloseable {
    * Answers are read from the raw port. This socket only keeps the kernel from sending ICMP errors.
    */
   private static DatagramSocket sink(int port) {
-    return UncheckedIo.get(
-        () -> {
-          DatagramSocket socket = new DatagramSocket(null);
-          socket.setReuseAddress(true);
-          socket.setReceiveBufferSize(1);
-          socket.bind(new InetSocketAddress(port));
-          return socket;
-        });
+    return UncheckedIo.get(() -> {
+      DatagramSocket socket = new DatagramSocket(null);
+      socket.setReuseAddress(true);
+      socket.setReceiveBufferSize(1);
+      socket.bind(new InetSocketAddress(port));
+      return socket;
+    });
   }
 
   /** Sends a session's command, or repeats it after a timeout. */

@@ -198,14 +198,13 @@ final class RedisTable implements AutoCloseable {
     printRatio(Row.README, Row.WAIT);
     printRatio(Row.DISK, Row.VOLATILE);
     printRatio(Row.README, Row.DIRECT);
-    firstRates.forEach(
-        (row, first) ->
-            System.out.printf(
-                "%s: %.0f answers/s in the first %s s, which is %.2f of the warm rate%n",
-                row.title,
-                first,
-                FIRST_TIME.toSeconds(),
-                first / readings.series(row.title, RATE).median()));
+    firstRates.forEach((row, first) ->
+        System.out.printf(
+            "%s: %.0f answers/s in the first %s s, which is %.2f of the warm rate%n",
+            row.title,
+            first,
+            FIRST_TIME.toSeconds(),
+            first / readings.series(row.title, RATE).median()));
   }
 
   private void printRatio(Row one, Row other) {

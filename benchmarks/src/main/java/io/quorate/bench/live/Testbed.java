@@ -132,12 +132,11 @@ final class Testbed implements AutoCloseable {
         first + " does not lead",
         () -> {
           Map<String, InstanceStatus> statuses = statuses();
-          statuses.forEach(
-              (member, status) -> {
-                if (status.leads() && !member.equals(first)) {
-                  processes.tell(member, new SwitchRequest.HandOver(first));
-                }
-              });
+          statuses.forEach((member, status) -> {
+            if (status.leads() && !member.equals(first)) {
+              processes.tell(member, new SwitchRequest.HandOver(first));
+            }
+          });
           InstanceStatus wanted = statuses.get(first);
           return wanted != null && wanted.leads();
         });

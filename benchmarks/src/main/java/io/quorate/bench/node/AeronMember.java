@@ -133,9 +133,8 @@ final class AeronMember implements Member {
                 .ingressChannel(IPC)
                 .egressChannel(IPC)
                 .messageTimeoutNs(TimeUnit.MINUTES.toNanos(1))
-                .egressListener(
-                    (_, _, reply, offset, _, _) ->
-                        sent.remove().result().complete(reply.getLong(offset))));
+                .egressListener((_, _, reply, offset, _, _) ->
+                    sent.remove().result().complete(reply.getLong(offset))));
     connected = true;
     IdleStrategy waiting = idle.get();
     while (!client.isClosed()) {

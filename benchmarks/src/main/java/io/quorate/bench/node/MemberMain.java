@@ -22,11 +22,10 @@ public final class MemberMain {
     PrintStream answers = System.out;
     System.setOut(System.err); // Libraries print, too.
     Thread.currentThread()
-        .setUncaughtExceptionHandler(
-            (_, e) -> {
-              e.printStackTrace();
-              Runtime.getRuntime().halt(1);
-            });
+        .setUncaughtExceptionHandler((_, e) -> {
+          e.printStackTrace();
+          Runtime.getRuntime().halt(1);
+        });
     List<Integer> ports = Stream.of(args).skip(4).map(Integer::valueOf).toList();
     Member member =
         Contender.valueOf(args[0])

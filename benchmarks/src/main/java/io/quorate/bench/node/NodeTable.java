@@ -157,16 +157,15 @@ public final class NodeTable {
             .map(Cluster::contender)
             .collect(
                 Collectors.groupingBy(Contender::system, LinkedHashMap::new, Collectors.toList()));
-    settings.forEach(
-        (system, peers) ->
-            System.out.printf(
-                "%s callers, beside %s: rate %s; p50 %s; mean %s; p99 %s%n",
-                callers,
-                system,
-                ratio(peers, callers, RATE),
-                ratio(peers, callers, P50),
-                ratio(peers, callers, MEAN),
-                ratio(peers, callers, P99)));
+    settings.forEach((system, peers) ->
+        System.out.printf(
+            "%s callers, beside %s: rate %s; p50 %s; mean %s; p99 %s%n",
+            callers,
+            system,
+            ratio(peers, callers, RATE),
+            ratio(peers, callers, P50),
+            ratio(peers, callers, MEAN),
+            ratio(peers, callers, P99)));
   }
 
   private String ratio(List<Contender> settings, int callers, int column) {

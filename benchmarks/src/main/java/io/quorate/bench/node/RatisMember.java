@@ -99,12 +99,11 @@ final class RatisMember implements Member {
     try {
       return server
           .submitClientRequestAsync(request)
-          .thenAccept(
-              reply -> {
-                if (!reply.isSuccess()) {
-                  throw new IllegalStateException(reply.getException());
-                }
-              });
+          .thenAccept(reply -> {
+            if (!reply.isSuccess()) {
+              throw new IllegalStateException(reply.getException());
+            }
+          });
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -96,12 +96,11 @@ final class ChangeCost {
 
   private static double down(int switches, int hosts) {
     ChangeCost network = new ChangeCost(campus(switches, hosts), Store.inMemory());
-    return meanMs(
-        i -> {
-          Host host = network.fabric.hosts().get(i);
-          network.send(
-              network.controller.portStatus(host.attachedTo(), network.portOf(host), false, 0), 1);
-        });
+    return meanMs(i -> {
+      Host host = network.fabric.hosts().get(i);
+      network.send(
+          network.controller.portStatus(host.attachedTo(), network.portOf(host), false, 0), 1);
+    });
   }
 
   private static double port(int ports, boolean pieces) {
@@ -122,12 +121,11 @@ final class ChangeCost {
         """
             .formatted(pieces ? "yes" : "no");
     ChangeCost network = new ChangeCost(yaml, store);
-    return meanMs(
-        i -> {
-          byte[] frame = new byte[Ethernet.HEADER_BYTES];
-          Ethernet.setSource(frame, FIRST_MAC + ports + i);
-          network.send(network.controller.packetIn("a", 1, 0, frame, 0), 2);
-        });
+    return meanMs(i -> {
+      byte[] frame = new byte[Ethernet.HEADER_BYTES];
+      Ethernet.setSource(frame, FIRST_MAC + ports + i);
+      network.send(network.controller.packetIn("a", 1, 0, frame, 0), 2);
+    });
   }
 
   private void send(Output output, int expectedBundles) {
@@ -167,18 +165,18 @@ final class ChangeCost {
       gateways.add("{vlan: #, address: 10.0.#.1/24}".replace("#", "" + vlan));
     }
     return """
-        fabric: campus
-        switches: [%s]
-        links: [%s]
-        hosts: [%s]
-        pipeline:
-          classifier: {table: 0, goto: VLAN}
-          VLAN: {table: 10, goto: DHCP, config: {access: {%s}}}
-          DHCP: {table: 20, goto: L2, config: {pools: [%s]}}
-          L2: {table: 30, goto: [ARP, L3]}
-          ARP: {table: 40}
-          L3: {table: 50, lookup: L2, config: {gateways: [%s]}}
-        """
+    fabric: campus
+    switches: [%s]
+    links: [%s]
+    hosts: [%s]
+    pipeline:
+      classifier: {table: 0, goto: VLAN}
+      VLAN: {table: 10, goto: DHCP, config: {access: {%s}}}
+      DHCP: {table: 20, goto: L2, config: {pools: [%s]}}
+      L2: {table: 30, goto: [ARP, L3]}
+      ARP: {table: 40}
+      L3: {table: 50, lookup: L2, config: {gateways: [%s]}}
+    """
         .formatted(names, links, places, access, pools, gateways);
   }
 }

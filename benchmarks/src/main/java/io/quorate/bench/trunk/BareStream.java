@@ -99,14 +99,13 @@ final class BareStream implements AutoCloseable {
     }
     channel.flush();
     var _ =
-        last.addListener(
-            result -> {
-              if (result.isSuccess() && System.nanoTime() - deadline < 0) {
-                writerLoop.execute(() -> write(deadline, total));
-              } else {
-                total.complete(sent);
-              }
-            });
+        last.addListener(result -> {
+          if (result.isSuccess() && System.nanoTime() - deadline < 0) {
+            writerLoop.execute(() -> write(deadline, total));
+          } else {
+            total.complete(sent);
+          }
+        });
   }
 
   private ByteBuffer next() {

@@ -103,10 +103,9 @@ final class ModelHint {
     }
     return rereads
         && last.entrySet().stream()
-            .allMatch(
-                read ->
-                    low.getOrDefault(read.getKey(), 0L) <= read.getValue()
-                        && read.getValue() <= high.getOrDefault(read.getKey(), 0L));
+            .allMatch(read ->
+                low.getOrDefault(read.getKey(), 0L) <= read.getValue()
+                    && read.getValue() <= high.getOrDefault(read.getKey(), 0L));
   }
 
   /** Whether the history is a valid queue if put enqueues and get dequeues. */

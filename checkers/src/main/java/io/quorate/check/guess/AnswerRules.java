@@ -76,10 +76,9 @@ public final class AnswerRules {
     return Stream.of(Meaning.values())
         .filter(meaning -> Meanings.word(meaning).equals(word.strip().toLowerCase(Locale.ROOT)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "'" + word + "' is not a meaning; use ok, yes, no, fail, info, old or new"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "'" + word + "' is not a meaning; use ok, yes, no, fail, info, old or new"));
   }
 
   /** Returns the {@code --answers} values that would choose between two meanings. */

@@ -18,9 +18,8 @@ final class CallNormalizer {
   static History named(History history) {
     return history.calls().stream().noneMatch(call -> Vocabulary.CAS_NAMES.contains(call.f()))
         ? history
-        : history.rewritten(
-            call ->
-                Vocabulary.CAS_NAMES.contains(call.f()) ? with(call, "cas", call.input()) : call);
+        : history.rewritten(call ->
+            Vocabulary.CAS_NAMES.contains(call.f()) ? with(call, "cas", call.input()) : call);
   }
 
   static boolean isCas(String f) {
@@ -60,9 +59,8 @@ final class CallNormalizer {
 
   private static Map<Object, @Nullable Object> lowerCased(Map<?, ?> parts) {
     Map<Object, @Nullable Object> lower = new HashMap<>();
-    parts.forEach(
-        (name, part) ->
-            lower.put(name == null ? "" : ValueTypes.text(name).toLowerCase(Locale.ROOT), part));
+    parts.forEach((name, part) ->
+        lower.put(name == null ? "" : ValueTypes.text(name).toLowerCase(Locale.ROOT), part));
     return lower;
   }
 

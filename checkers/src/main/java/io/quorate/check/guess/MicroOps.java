@@ -46,12 +46,11 @@ final class MicroOps {
   static History withWholeReads(History history) {
     return history.calls().stream().noneMatch(MicroOps::asksShortRead)
         ? history
-        : history.rewritten(
-            call ->
-                asksShortRead(call)
-                    ? new Call(
-                        call.f(), call.key(), padded(call.input()), call.output(), call.outcome())
-                    : call);
+        : history.rewritten(call ->
+            asksShortRead(call)
+                ? new Call(
+                    call.f(), call.key(), padded(call.input()), call.output(), call.outcome())
+                : call);
   }
 
   private static boolean asksShortRead(Call call) {

@@ -45,9 +45,8 @@ final class ReorderBuffer {
   }
 
   void replaceTimes(LongUnaryOperator correction) {
-    all.replaceAll(
-        each ->
-            each.as(Copies.withTime(each.event(), correction.applyAsLong(each.event().timeNs()))));
+    all.replaceAll(each ->
+        each.as(Copies.withTime(each.event(), correction.applyAsLong(each.event().timeNs()))));
   }
 
   boolean areCompletions() {

@@ -104,23 +104,22 @@ final class ReplyConventions {
         byFunction.computeIfAbsent(call.f(), f -> new ArrayList<>()).add(call);
       }
     }
-    byFunction.forEach(
-        (f, answered) -> {
-          Set<Object> numbers = new HashSet<>();
-          Set<Object> ofKeys = new HashSet<>();
-          boolean beyond = true;
-          boolean http = answered.size() < FEW;
-          for (Call call : answered) {
-            long number = answer(call) instanceof Long n ? n : 0;
-            numbers.add(number);
-            ofKeys.add(new Pair(call.key(), number));
-            beyond &= number > 1;
-            http &= number >= HTTP_FROM && number <= HTTP_TO;
-          }
-          if (numbers.size() > 1 && beyond && (http || ofKeys.size() < answered.size())) {
-            statuses.add(f);
-          }
-        });
+    byFunction.forEach((f, answered) -> {
+      Set<Object> numbers = new HashSet<>();
+      Set<Object> ofKeys = new HashSet<>();
+      boolean beyond = true;
+      boolean http = answered.size() < FEW;
+      for (Call call : answered) {
+        long number = answer(call) instanceof Long n ? n : 0;
+        numbers.add(number);
+        ofKeys.add(new Pair(call.key(), number));
+        beyond &= number > 1;
+        http &= number >= HTTP_FROM && number <= HTTP_TO;
+      }
+      if (numbers.size() > 1 && beyond && (http || ofKeys.size() < answered.size())) {
+        statuses.add(f);
+      }
+    });
   }
 
   private void count(Call call, Style style) {
@@ -200,12 +199,11 @@ final class ReplyConventions {
           readings.add(call -> read(call, numbers, false));
         }
         if (!returningState.isEmpty()) {
-          readings.add(
-              call ->
-                  asState(
-                      call,
-                      casReturnsOld && call.f().equals("cas") ? Meaning.OLD : Meaning.NEW,
-                      numbers));
+          readings.add(call ->
+              asState(
+                  call,
+                  casReturnsOld && call.f().equals("cas") ? Meaning.OLD : Meaning.NEW,
+                  numbers));
           readings.add(call -> asState(call, Meaning.OLD, numbers));
         }
         all.add(readings);
@@ -307,30 +305,25 @@ final class ReplyConventions {
     }
     List<UnaryOperator<Call>> all = new ArrayList<>();
     for (List<String> word : words) {
-      all.add(
-          call ->
-              mayBeRefused(call) && word.equals(List.of(call.f(), shape(call)))
-                  ? Meanings.read(
-                      Vocabulary.TAKES.contains(call.f()) ? Meaning.NO : Meaning.FAIL, call, null)
-                  : reading.apply(call));
+      all.add(call ->
+          mayBeRefused(call) && word.equals(List.of(call.f(), shape(call)))
+              ? Meanings.read(
+                  Vocabulary.TAKES.contains(call.f()) ? Meaning.NO : Meaning.FAIL, call, null)
+              : reading.apply(call));
     }
     if (calls.stream().anyMatch(ReplyConventions::mayBeGarbage)) {
-      all.add(
-          call ->
-              mayBeGarbage(call)
-                  ? Meanings.read(Meaning.OK, call, answer(call))
-                  : reading.apply(call));
+      all.add(call ->
+          mayBeGarbage(call) ? Meanings.read(Meaning.OK, call, answer(call)) : reading.apply(call));
     }
     if (!returningState.contains("add")
         && !statuses.contains("add")
         && calls.stream()
             .anyMatch(call -> call.f().equals("add") && answer(call) instanceof Long n && n > 1)) {
       // Numbers that fit no sums may be a counter's wrong replies. Other models ignore them.
-      all.add(
-          call ->
-              call.f().equals("add") && answer(call) instanceof Long n
-                  ? Meanings.read(Meaning.NEW, call, n)
-                  : reading.apply(call));
+      all.add(call ->
+          call.f().equals("add") && answer(call) instanceof Long n
+              ? Meanings.read(Meaning.NEW, call, n)
+              : reading.apply(call));
     }
     return all;
   }
@@ -367,11 +360,10 @@ final class ReplyConventions {
         styles.values().stream()
             .anyMatch(style -> style.zeroes > 0 || style.repeats || style.answers < FEW);
     for (Numbers numbers : codes ? Numbers.values() : new Numbers[] {Numbers.NOTHING}) {
-      all.add(
-          call ->
-              mayBeRefused(call) || mayNameHolder(call)
-                  ? Meanings.read(Meaning.INFO, call, null)
-                  : read(call, numbers, true));
+      all.add(call ->
+          mayBeRefused(call) || mayNameHolder(call)
+              ? Meanings.read(Meaning.INFO, call, null)
+              : read(call, numbers, true));
     }
     return all;
   }

@@ -72,9 +72,8 @@ enum ReplyKind {
 
   private static boolean hasOpenError(Map<?, ?> reply) {
     return reply.entrySet().stream()
-        .anyMatch(
-            part ->
-                part.getKey() != null
-                    && StatusFields.isOpenError(ValueTypes.text(part.getKey()), part.getValue()));
+        .anyMatch(part ->
+            part.getKey() != null
+                && StatusFields.isOpenError(ValueTypes.text(part.getKey()), part.getValue()));
   }
 }

@@ -125,12 +125,11 @@ final class Structs {
     }
     boolean returnsValue = Functions.returnsValue(f) || f.equals("contains");
     raw.put(EventField.ANSWER, empty && !returnsValue ? null : value);
-    parts.forEach(
-        (field, part) -> {
-          if (!raw.has(field)) {
-            raw.put(field, part);
-          }
-        });
+    parts.forEach((field, part) -> {
+      if (!raw.has(field)) {
+        raw.put(field, part);
+      }
+    });
   }
 
   /** A false flag in an empty struct may mean failure, not found, or an unused field. */
@@ -156,17 +155,16 @@ final class Structs {
 
   /** Rejects a flag that is false for every update of one function: it may just be unused. */
   void requireClear() {
-    refusals.forEach(
-        (f, refusal) -> {
-          if (refusal.line() > 0) {
-            throw new MalformedHistory(
-                file,
-                refusal.line(),
-                String.format(
-                    "each %s returned %s false, which may mean that it failed or that the field"
-                        + " is unused; pass --field %s=success or --field %s=none",
-                    f, refusal.flag(), refusal.flag(), refusal.flag()));
-          }
-        });
+    refusals.forEach((f, refusal) -> {
+      if (refusal.line() > 0) {
+        throw new MalformedHistory(
+            file,
+            refusal.line(),
+            String.format(
+                "each %s returned %s false, which may mean that it failed or that the field"
+                    + " is unused; pass --field %s=success or --field %s=none",
+                f, refusal.flag(), refusal.flag(), refusal.flag()));
+      }
+    });
   }
 }

@@ -147,14 +147,13 @@ public final class History {
 
   /** Returns a copy with functions renamed according to the map. */
   public History withFunctions(Map<String, String> names) {
-    return rewritten(
-        call ->
-            new Call(
-                names.getOrDefault(call.f(), call.f()),
-                call.key(),
-                call.input(),
-                call.output(),
-                call.outcome()));
+    return rewritten(call ->
+        new Call(
+            names.getOrDefault(call.f(), call.f()),
+            call.key(),
+            call.input(),
+            call.output(),
+            call.outcome()));
   }
 
   /**

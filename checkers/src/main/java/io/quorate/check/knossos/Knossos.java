@@ -60,12 +60,11 @@ public final class Knossos {
     CompletableFuture<Interop> loaded = new CompletableFuture<>();
     CompletableFuture<Opinion> held = new CompletableFuture<>();
     KnossosThreads threads = new KnossosThreads();
-    threads.start(
-        () -> {
-          if (complete(loaded, Interop::get)) {
-            complete(held, () -> run.execute(loaded.resultNow(), threads));
-          }
-        });
+    threads.start(() -> {
+      if (complete(loaded, Interop::get)) {
+        complete(held, () -> run.execute(loaded.resultNow(), threads));
+      }
+    });
     Budget unlimited = new Budget(Long.MAX_VALUE, Long.MAX_VALUE, () -> 0, budget.cancelled());
     Exhaustion why = await(loaded, new KnossosBudget(unlimited));
     if (loaded.isCompletedExceptionally()) {

@@ -134,12 +134,11 @@ public record Findings(
         new ArrayList<>(end.prefix().subList(Math.max(0, steps - LAST_STEPS), steps));
     List<Blocked> blocked = new ArrayList<>();
     end.stuck()
-        .forEach(
-            each -> {
-              involved.add(each.operation());
-              String why = Objects.requireNonNullElse(each.why(), "");
-              blocked.add(new Blocked(each.operation().id(), each.refused(), Page.label(why)));
-            });
+        .forEach(each -> {
+          involved.add(each.operation());
+          String why = Objects.requireNonNullElse(each.why(), "");
+          blocked.add(new Blocked(each.operation().id(), each.refused(), Page.label(why)));
+        });
     if (stretch != null) {
       involved.addAll(stretch.within());
       involved.addAll(stretch.around());

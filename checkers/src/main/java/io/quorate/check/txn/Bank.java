@@ -169,12 +169,11 @@ final class Bank {
       fromTo.stream().limit(2).forEach(account -> accounts.add(name(account)));
     }
     if (call.f().equals("transfer") && call.input() instanceof Map<?, ?> transfer) {
-      transfer.forEach(
-          (field, account) -> {
-            if (!name(field).equals("amount")) {
-              accounts.add(name(account));
-            }
-          });
+      transfer.forEach((field, account) -> {
+        if (!name(field).equals("amount")) {
+          accounts.add(name(account));
+        }
+      });
     }
   }
 

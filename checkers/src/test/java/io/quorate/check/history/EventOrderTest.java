@@ -118,9 +118,9 @@ class EventOrderTest {
       String text =
           READ_EARLIER
               + """
-          {:process 6, :type :invoke, :f :read, :value nil, :time 70}
-          {:process 6, :type :ok, :f :read, :value 8%s}
-          """
+              {:process 6, :type :invoke, :f :read, :value nil, :time 70}
+              {:process 6, :type :ok, :f :read, :value 8%s}
+              """
                   .formatted(last);
       assertThat(isValid(read(text))).isFalse();
       assertThat(isValid(Objects.requireNonNull(TimeOrder.of(read(text))).history())).isTrue();

@@ -73,7 +73,8 @@ class HistoryWriterTest {
     assertThat(json.toString())
         .contains(
             """
-        "index":1,"position":8}""");
+            "index":1,"position":8}\
+            """);
   }
 
   @Test

@@ -16,13 +16,12 @@ class KnossosAbsentTest {
   void oneLineSaysHowToPutItThere() {
     Assumptions.assumeFalse(Knossos.isPresent(), "Knossos is on the class path: skipped");
 
-    assertThatThrownBy(
-            () ->
-                Checker.check(
-                    new HistoryRecorder().history(),
-                    Models.named("register"),
-                    Engine.KNOSSOS,
-                    Budget.unlimitedTime()))
+    assertThatThrownBy(() ->
+            Checker.check(
+                new HistoryRecorder().history(),
+                Models.named("register"),
+                Engine.KNOSSOS,
+                Budget.unlimitedTime()))
         .isInstanceOf(KnossosAbsent.class)
         .hasMessageContaining("Knossos is not on the class path")
         .hasMessageContaining("docs/test/checkers.md")

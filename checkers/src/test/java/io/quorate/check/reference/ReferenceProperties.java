@@ -38,14 +38,13 @@ class ReferenceProperties {
       }
     }
     assertThat(trial.tallies())
-        .allSatisfy(
-            (subject, tally) -> {
-              assertThat((double) tally.linearizable / tally.histories)
-                  .as("%s", subject)
-                  .isBetween(0.3, 0.9);
-              assertThat(tally.witnessed).as("%s", subject).isGreaterThan(40);
-              assertThat(tally.refutedByMonitor > 40).isEqualTo(hasMonitor(subject));
-            });
+        .allSatisfy((subject, tally) -> {
+          assertThat((double) tally.linearizable / tally.histories)
+              .as("%s", subject)
+              .isBetween(0.3, 0.9);
+          assertThat(tally.witnessed).as("%s", subject).isGreaterThan(40);
+          assertThat(tally.refutedByMonitor > 40).isEqualTo(hasMonitor(subject));
+        });
   }
 
   private static boolean hasMonitor(Subject subject) {

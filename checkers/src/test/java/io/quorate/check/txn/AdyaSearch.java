@@ -267,14 +267,13 @@ final class AdyaSearch {
   private boolean isAllowed(Level level, Map<Object, List<Integer>> orders) {
     boolean[][] depends = new boolean[size][size];
     boolean[][] anti = new boolean[size][size];
-    orders.forEach(
-        (key, order) -> {
-          for (int i = 0; i < order.size(); i++) {
-            for (int j = i + 1; j < order.size(); j++) {
-              depends[order.get(i)][order.get(j)] = true;
-            }
-          }
-        });
+    orders.forEach((key, order) -> {
+      for (int i = 0; i < order.size(); i++) {
+        for (int j = i + 1; j < order.size(); j++) {
+          depends[order.get(i)][order.get(j)] = true;
+        }
+      }
+    });
     if (level != Level.READ_UNCOMMITTED) {
       glances.forEach(glance -> see(glance, orders, depends, anti));
     }

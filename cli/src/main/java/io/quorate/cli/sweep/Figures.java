@@ -86,12 +86,11 @@ final class Figures {
   private void againstX(String file, String name, Metric metric, Axis y) {
     Axis axis =
         quantities
-            .map(
-                each ->
-                    new Axis(
-                        x.title() + (each.unit().isEmpty() ? "" : " (" + each.unit() + ")"),
-                        each.spanMagnitudes() ? Scale.LOG : Scale.LINEAR,
-                        List.of()))
+            .map(each ->
+                new Axis(
+                    x.title() + (each.unit().isEmpty() ? "" : " (" + each.unit() + ")"),
+                    each.spanMagnitudes() ? Scale.LOG : Scale.LINEAR,
+                    List.of()))
             .orElseGet(() -> new Axis(x.title(), Scale.LINEAR, categories()));
     add(file, name, axis, y, point -> Optional.of(Range.of(position(point))), metric);
   }

@@ -43,10 +43,8 @@ record PointResult(List<Sample> samples) {
   List<Range> overTime() {
     List<List<Double>> runs = samples.stream().map(Sample::overTime).toList();
     return IntStream.range(0, runs.stream().mapToInt(List::size).max().orElseThrow())
-        .mapToObj(
-            at ->
-                Range.of(
-                    runs.stream().filter(run -> at < run.size()).mapToDouble(run -> run.get(at))))
+        .mapToObj(at ->
+            Range.of(runs.stream().filter(run -> at < run.size()).mapToDouble(run -> run.get(at))))
         .map(Optional::orElseThrow)
         .toList();
   }

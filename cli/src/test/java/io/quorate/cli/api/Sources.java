@@ -59,11 +59,8 @@ public record Sources(List<Path> roots, List<Path> offered) {
     Sources sources = of(Path.of("."));
     IO.println(
         sources.offered.stream()
-            .flatMap(
-                file ->
-                    sources.roots.stream()
-                        .filter(file::startsWith)
-                        .map(root -> root.relativize(file)))
+            .flatMap(file ->
+                sources.roots.stream().filter(file::startsWith).map(root -> root.relativize(file)))
             .map(Path::toString)
             .collect(joining(",")));
   }

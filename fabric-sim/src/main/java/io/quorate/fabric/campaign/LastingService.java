@@ -46,10 +46,9 @@ final class LastingService {
             || application == Protocol.REDIS
             || application instanceof RealServer)
         && fabric.services().stream()
-            .allMatch(
-                each ->
-                    each.service().delivery() == Service.Delivery.PACKETS
-                        && each.group().durability() == Durability.DURABLE);
+            .allMatch(each ->
+                each.service().delivery() == Service.Delivery.PACKETS
+                    && each.group().durability() == Durability.DURABLE);
   }
 
   /** Adds the faults to a scenario that has none. */
@@ -78,9 +77,8 @@ final class LastingService {
               random.nextLong(1 + calm.durationNs() / 8), TimedFault.UNTIL_HEALED, away));
     }
     List<TimedFault> drawn = List.copyOf(faults);
-    faults.removeIf(
-        each ->
-            drawn.stream().anyMatch(other -> DiskTolerance.mayHide(calm.fabric(), each, other)));
+    faults.removeIf(each ->
+        drawn.stream().anyMatch(other -> DiskTolerance.mayHide(calm.fabric(), each, other)));
     return calm.with(DrawnServers.with(habits(calm, faults), FaultSchedule.inOrder(faults)));
   }
 

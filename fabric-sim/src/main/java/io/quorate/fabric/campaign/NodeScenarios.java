@@ -144,11 +144,9 @@ public final class NodeScenarios {
    */
   private static Stream<TimedFault> withWitnesses(Fabric fabric, List<TimedFault> faults) {
     return faults.stream()
-        .filter(
-            other ->
-                other.fault() instanceof Fault.Reconfigure
-                    || faults.stream()
-                        .noneMatch(each -> DiskTolerance.mayHide(fabric, each, other)));
+        .filter(other ->
+            other.fault() instanceof Fault.Reconfigure
+                || faults.stream().noneMatch(each -> DiskTolerance.mayHide(fabric, each, other)));
   }
 
   /** Half of the groups with spare nodes have a learner from the start. */
@@ -170,9 +168,8 @@ public final class NodeScenarios {
         founders >= 3
             && later.stream()
                 .map(TimedFault::fault)
-                .noneMatch(
-                    each ->
-                        FaultEffect.LOSES_VOTES.isOf(each) || each instanceof Fault.Reconfigure);
+                .noneMatch(each ->
+                    FaultEffect.LOSES_VOTES.isOf(each) || each instanceof Fault.Reconfigure);
     if (Spared.DISKS_OF_A_QUORUM.when(!canSpareOne) || random.nextInt(EMPTY_FOUNDER_ONE_IN) > 0) {
       return Stream.empty();
     }
@@ -195,10 +192,8 @@ public final class NodeScenarios {
                 .toList());
     long endNs =
         schedule.faults().stream()
-            .mapToLong(
-                each ->
-                    TICK_NS
-                        + (each.endNs() == TimedFault.UNTIL_HEALED ? each.atNs() : each.endNs()))
+            .mapToLong(each ->
+                TICK_NS + (each.endNs() == TimedFault.UNTIL_HEALED ? each.atNs() : each.endNs()))
             .reduce(START_NS + longestNs, Math::max);
     return seed -> scenario(seed, changing, schedule, endNs);
   }

@@ -156,13 +156,12 @@ public final class Soak {
       long place = next++;
       long seed = seeds.first() + place;
       running++;
-      pool.execute(
-          () -> {
-            // A task keeps whatever its run throws.
-            FutureTask<SeedReport> run = new FutureTask<>(() -> runOne(seed));
-            run.run();
-            ended.add(new Ended(place, seed, run));
-          });
+      pool.execute(() -> {
+        // A task keeps whatever its run throws.
+        FutureTask<SeedReport> run = new FutureTask<>(() -> runOne(seed));
+        run.run();
+        ended.add(new Ended(place, seed, run));
+      });
     }
   }
 

@@ -195,10 +195,9 @@ public final class FigureLines {
   private List<String> losses() {
     return Stream.of(ProgramCounters.Reason.values())
         .filter(reason -> reason.isLoss() && result.drops().containsKey(reason.meaning()))
-        .map(
-            reason ->
-                ProgramCounters.counted(
-                    result.drops().getOrDefault(reason.meaning(), 0L), reason.meaning()))
+        .map(reason ->
+            ProgramCounters.counted(
+                result.drops().getOrDefault(reason.meaning(), 0L), reason.meaning()))
         .toList();
   }
 

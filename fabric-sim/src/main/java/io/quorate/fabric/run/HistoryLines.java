@@ -71,10 +71,8 @@ final class HistoryLines {
     int many = scenario.workload().processesPerClient();
     int first = result.services().indexOf(service) * many;
     return invalid
-        .explanation(
-            process ->
-                ClientProcesses.processName(
-                    clients.get(process / many).name(), first + process % many))
+        .explanation(process ->
+            ClientProcesses.processName(clients.get(process / many).name(), first + process % many))
         .lines()
         .toList();
   }

@@ -77,11 +77,10 @@ final class HostSettings {
     return scenario.workload().valueBytes() > 0
         || !scenario.faults().faults().stream()
             .map(TimedFault::fault)
-            .allMatch(
-                each ->
-                    each instanceof Fault.Servers
-                        || each instanceof Fault.Crash
-                        || each instanceof Fault.DiskLost);
+            .allMatch(each ->
+                each instanceof Fault.Servers
+                    || each instanceof Fault.Crash
+                    || each instanceof Fault.DiskLost);
   }
 
   /** The seed chooses a member whose disk the group can do without, if there is such a member. */

@@ -154,12 +154,11 @@ final class NetworkChecks {
     }
     reached
         .differencesFrom(expected)
-        .forEach(
-            each ->
-                network.violated(
-                    Invariant.EXPECT_AFTER_HEALING
-                        .broken(each.toString())
-                        .at(each.probe().from(), each.probe().to())));
+        .forEach(each ->
+            network.violated(
+                Invariant.EXPECT_AFTER_HEALING
+                    .broken(each.toString())
+                    .at(each.probe().from(), each.probe().to())));
     checkAddresses();
     if (network.channels().isIdle()) {
       network.fabric().switches().values().forEach(this::checkEntries);
@@ -177,17 +176,15 @@ final class NetworkChecks {
       }
     }
     installed.stream()
-        .filter(
-            flow ->
-                Controller.isLearned(flow)
-                    ? stale.contains(flow.cookie())
-                    : Controller.isAppEntry(flow))
-        .forEach(
-            flow ->
-                network.violated(
-                    Invariant.TABLES_CONVERGE
-                        .broken(node.name() + " still has " + flow)
-                        .at(node.name())));
+        .filter(flow ->
+            Controller.isLearned(flow)
+                ? stale.contains(flow.cookie())
+                : Controller.isAppEntry(flow))
+        .forEach(flow ->
+            network.violated(
+                Invariant.TABLES_CONVERGE
+                    .broken(node.name() + " still has " + flow)
+                    .at(node.name())));
   }
 
   /** Those of the apps, and those about frames. */

@@ -45,11 +45,10 @@ final class NetworkRecorder implements Tap, FaultWatcher, ControllerListener {
         capture == null ? 0 : capture.addTextInterface("faults", "faults that begin and end");
     controller.watch(this);
     if (outputs.timeline().isOn()) {
-      fabric.forEveryCable(
-          cable -> {
-            cable.forth().addWatcher(this);
-            cable.back().addWatcher(this);
-          });
+      fabric.forEveryCable(cable -> {
+        cable.forth().addWatcher(this);
+        cable.back().addWatcher(this);
+      });
     }
   }
 

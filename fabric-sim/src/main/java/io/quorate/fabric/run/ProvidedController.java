@@ -33,11 +33,10 @@ public interface ProvidedController {
   static ProvidedController of(Fabric fabric) {
     return ServiceLoader.load(ProvidedController.class, ProvidedController.class.getClassLoader())
         .findFirst()
-        .orElseThrow(
-            () ->
-                BadFile.whole(
-                    "fabric " + fabric.name(),
-                    "the simulated controller is not on the class path",
-                    "run it with the quorate command"));
+        .orElseThrow(() ->
+            BadFile.whole(
+                "fabric " + fabric.name(),
+                "the simulated controller is not on the class path",
+                "run it with the quorate command"));
   }
 }

@@ -154,13 +154,10 @@ public final class RealServerRuns {
     // answers.
     return answers.stream()
         .min(Comparator.comparingInt(String::length))
-        .filter(
-            one ->
-                answers.stream()
-                    .allMatch(
-                        each ->
-                            one.repeat(each.length())
-                                .startsWith(each.replaceFirst("[.]{3}$", ""))));
+        .filter(one ->
+            answers.stream()
+                .allMatch(each ->
+                    one.repeat(each.length()).startsWith(each.replaceFirst("[.]{3}$", ""))));
   }
 
   private static boolean fails(RunResult result) {

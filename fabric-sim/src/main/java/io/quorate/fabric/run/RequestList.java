@@ -66,10 +66,8 @@ public final class RequestList {
     int many = scenario.workload().processesPerClient();
     return scenario.fabric().hosts().stream()
         .filter(host -> host.role() == Host.Role.CLIENT)
-        .flatMap(
-            host ->
-                IntStream.range(0, many)
-                    .mapToObj(i -> host.name() + "." + (serviceIndex * many + i)))
+        .flatMap(host ->
+            IntStream.range(0, many).mapToObj(i -> host.name() + "." + (serviceIndex * many + i)))
         .toList();
   }
 

@@ -224,10 +224,9 @@ final class RunContext {
   /** Frames that links have dropped because their queues were full. */
   long overflows() {
     return fabric.cables().stream()
-        .mapToLong(
-            each ->
-                each.forth().dropped(DropReason.QUEUE_FULL)
-                    + each.back().dropped(DropReason.QUEUE_FULL))
+        .mapToLong(each ->
+            each.forth().dropped(DropReason.QUEUE_FULL)
+                + each.back().dropped(DropReason.QUEUE_FULL))
         .sum();
   }
 

@@ -52,12 +52,8 @@ final class Saturation {
     RoundTrips trips = new RoundTrips(context.scenario.fabric());
     long most = servers().mapToLong(ServedPort::receivedCount).max().orElse(0);
     return servers()
-        .mapToLong(
-            each ->
-                2
-                    * (most - each.receivedCount())
-                    / Feed.WINDOW
-                    * trips.toSwitchNs(each.host().host()))
+        .mapToLong(each ->
+            2 * (most - each.receivedCount()) / Feed.WINDOW * trips.toSwitchNs(each.host().host()))
         .max()
         .orElse(0);
   }

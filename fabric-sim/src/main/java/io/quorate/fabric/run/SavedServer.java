@@ -102,11 +102,10 @@ public record SavedServer(
       lines.add("version:");
       version
           .files()
-          .forEach(
-              (file, hash) ->
-                  lines.add(
-                      "  - {file: %s, hash: %s}"
-                          .formatted(Entry.yamlText(file), Entry.yamlText(hash))));
+          .forEach((file, hash) ->
+              lines.add(
+                  "  - {file: %s, hash: %s}"
+                      .formatted(Entry.yamlText(file), Entry.yamlText(hash))));
     }
     directory.write(NAME, String.join("\n", lines) + "\n");
   }

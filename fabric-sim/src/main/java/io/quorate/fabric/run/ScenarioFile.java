@@ -70,15 +70,16 @@ final class ScenarioFile {
   static String write(Scenario scenario, RunResult result) {
     List<ListedRequest> listed = scenario.workload().listed();
     return """
-        # Everything that decides this run; `quorate replay` reads it.
-        version: "%s"
-        seed: %s
-        duration: %s
-        workload: "%s"
-        fabric: %s
-        faults: %s
-        digest: "%s"
-        %s%s%s%s"""
+    # Everything that decides this run; `quorate replay` reads it.
+    version: "%s"
+    seed: %s
+    duration: %s
+    workload: "%s"
+    fabric: %s
+    faults: %s
+    digest: "%s"
+    %s%s%s%s\
+    """
         .formatted(
             ProgramVersion.current(),
             scenario.seed(),

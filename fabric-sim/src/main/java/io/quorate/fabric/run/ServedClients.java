@@ -208,11 +208,10 @@ final class ServedClients {
         && service.members().stream()
             .filter(SimulatedInstance::isRunning)
             .map(SimulatedInstance::logStatus)
-            .anyMatch(
-                log ->
-                    log != null
-                        && log.restart() != null
-                        && log.restart().stage() != RestartStatus.Stage.NONE);
+            .anyMatch(log ->
+                log != null
+                    && log.restart() != null
+                    && log.restart().stage() != RestartStatus.Stage.NONE);
   }
 
   private List<Host> hostsInStep() {

@@ -96,13 +96,12 @@ final class ChosenLog {
   /** The numbers of the writes that precede a place in a slot, each where it comes first. */
   List<Integer> writesBefore(long slot, int index) {
     List<Value> values = new ArrayList<>();
-    chosen.forEach(
-        (each, vote) -> {
-          if (each <= slot) {
-            List<Value> parts = vote.value().parts();
-            values.addAll(each < slot ? parts : parts.subList(0, index));
-          }
-        });
+    chosen.forEach((each, vote) -> {
+      if (each <= slot) {
+        List<Value> parts = vote.value().parts();
+        values.addAll(each < slot ? parts : parts.subList(0, index));
+      }
+    });
     return values.stream()
         .filter(ClientValues::isWrite)
         .map(write -> (int) write.sequence())

@@ -113,13 +113,12 @@ final class ProtocolActor<P extends OrderingProtocol> implements Actor, Protocol
   public boolean timeOut(List<Act> done) {
     String role = protocol().role();
     done.addAll(
-        step(
-            () -> {
-              for (int tick = 0; tick < TICKS_MAX && !hasActed(role); tick++) {
-                nowNs += TICK_NS;
-                protocol().tick();
-              }
-            }));
+        step(() -> {
+          for (int tick = 0; tick < TICKS_MAX && !hasActed(role); tick++) {
+            nowNs += TICK_NS;
+            protocol().tick();
+          }
+        }));
     return hasActed(role);
   }
 

@@ -34,12 +34,11 @@ public record SearchScope(
 
   public SearchScope {
     require("members", members, 1, MEMBERS_MAX);
-    limits.forEach(
-        (allowance, count) -> {
-          if (count != ANY || !allowance.mayBeUnbounded()) {
-            require(allowance.word(), count, 0, COUNT_MAX);
-          }
-        });
+    limits.forEach((allowance, count) -> {
+      if (count != ANY || !allowance.mayBeUnbounded()) {
+        require(allowance.word(), count, 0, COUNT_MAX);
+      }
+    });
   }
 
   /** A scope of the things that can happen to every protocol. */
@@ -160,14 +159,13 @@ public record SearchScope(
   @Override
   public String toString() {
     List<String> words = new ArrayList<>(List.of("members " + members));
-    limits.forEach(
-        (allowance, count) -> {
-          if (allowance.isCommon() || (count > 0 && allowance != Allowance.CHANGE)) {
-            List<Integer> only = targets.get(allowance);
-            String where = only == null ? "" : " at " + names(only);
-            words.add(allowance.word() + " " + (count == ANY ? "any" : count) + where);
-          }
-        });
+    limits.forEach((allowance, count) -> {
+      if (allowance.isCommon() || (count > 0 && allowance != Allowance.CHANGE)) {
+        List<Integer> only = targets.get(allowance);
+        String where = only == null ? "" : " at " + names(only);
+        words.add(allowance.word() + " " + (count == ANY ? "any" : count) + where);
+      }
+    });
     words.addAll(settings.words());
     return String.join(", ", words);
   }

@@ -106,14 +106,15 @@ public final class ShortestRun {
     String durability =
         scope.settings().has(GroupSettings.Feature.VOLATILE) ? "volatile" : "durable";
     return """
-        fabric: explored
-        service: {ip: 10.0.0.100, port: 7000, delivery: state machine}
-        paxos: {members: [%s], leader: S1, durability: %s}
-        switches: [WAN0, %s]
-        hosts:
-          - {clients: [%s], on: WAN0}
-        links:
-        %s"""
+    fabric: explored
+    service: {ip: 10.0.0.100, port: 7000, delivery: state machine}
+    paxos: {members: [%s], leader: S1, durability: %s}
+    switches: [WAN0, %s]
+    hosts:
+      - {clients: [%s], on: WAN0}
+    links:
+    %s\
+    """
         .formatted(members, durability, members, CLIENT, links);
   }
 

@@ -188,12 +188,11 @@ public final class HostsRun {
             .toList();
     if (links.stream().allMatch(link -> link.loss() == 0)) {
       Excuse harmed = new Excuse(context::faults, fault -> harms(fault, host, links));
-      server.watch(
-          (port, _, _, payload) -> {
-            if (!harmed.holds()) {
-              agreement.handed(host, port.receivedCount() - 1, payload);
-            }
-          });
+      server.watch((port, _, _, payload) -> {
+        if (!harmed.holds()) {
+          agreement.handed(host, port.receivedCount() - 1, payload);
+        }
+      });
     }
   }
 
@@ -242,10 +241,9 @@ public final class HostsRun {
   public boolean hasMetFatalRequest(String host) {
     return habits.contains(ServerHabit.FATAL_REQUESTS)
         && servers.stream()
-            .anyMatch(
-                each ->
-                    each.host().name().equals(host)
-                        && each.server().fate() != SimulatedServer.Fate.RUNS);
+            .anyMatch(each ->
+                each.host().name().equals(host)
+                    && each.server().fate() != SimulatedServer.Fate.RUNS);
   }
 
   private boolean isGivenUp(ServedPort server) {
@@ -372,17 +370,16 @@ public final class HostsRun {
   public Stream<String> findings() {
     Stream<String> differences =
         events.stream()
-            .filter(
-                each ->
-                    List.of(
-                            HostEvent.Kind.CONTRADICTED,
-                            HostEvent.Kind.UNPROVEN,
-                            HostEvent.Kind.IN_DOUBT,
-                            HostEvent.Kind.KEPT_OUT,
-                            HostEvent.Kind.SKIPPED,
-                            HostEvent.Kind.SPLIT,
-                            HostEvent.Kind.VARIED)
-                        .contains(each.kind()))
+            .filter(each ->
+                List.of(
+                        HostEvent.Kind.CONTRADICTED,
+                        HostEvent.Kind.UNPROVEN,
+                        HostEvent.Kind.IN_DOUBT,
+                        HostEvent.Kind.KEPT_OUT,
+                        HostEvent.Kind.SKIPPED,
+                        HostEvent.Kind.SPLIT,
+                        HostEvent.Kind.VARIED)
+                    .contains(each.kind()))
             .limit(FINDINGS_MAX)
             .map(HostEvent::text);
     return Stream.concat(

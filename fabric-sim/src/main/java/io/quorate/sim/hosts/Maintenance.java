@@ -109,10 +109,8 @@ final class Maintenance {
   private void order(RestartOrder order) {
     List<SimulatedInstance> fit =
         running().stream()
-            .filter(
-                each ->
-                    each.hosts().stream()
-                        .anyMatch(host -> host.state() == HostStatus.State.IN_STEP))
+            .filter(each ->
+                each.hosts().stream().anyMatch(host -> host.state() == HostStatus.State.IN_STEP))
             .toList();
     if (!fit.isEmpty()) {
       fit.get(random.nextInt(fit.size())).restartServers(order);

@@ -123,9 +123,8 @@ public final class StreamsRun {
         .flatMap(each -> each.breaks().stream())
         .filter(BrokenConnection::hadWrongBytes)
         .findFirst()
-        .ifPresent(
-            each ->
-                report.violation(
-                    Invariant.ANSWERED_ONCE.broken(each.process() + " got an " + each.reason())));
+        .ifPresent(each ->
+            report.violation(
+                Invariant.ANSWERED_ONCE.broken(each.process() + " got an " + each.reason())));
   }
 }

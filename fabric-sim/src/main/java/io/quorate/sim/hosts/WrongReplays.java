@@ -93,21 +93,17 @@ final class WrongReplays implements Observer {
     if (replay == null) {
       return;
     }
-    replay.lacking.forEach(
-        (datagram, number) -> {
-          if (number <= requests && !replay.given.contains(datagram)) {
-            report.violation(
-                Invariant.PROVEN_HOSTS
-                    .broken(
-                        "%s counts again, although its replay of request %s has not given '%.200s', which a client got at %s ms"
-                            .formatted(
-                                host,
-                                number,
-                                datagram,
-                                gotNs.getOrDefault(datagram, 0L) / 1_000_000))
-                    .at(host));
-          }
-        });
+    replay.lacking.forEach((datagram, number) -> {
+      if (number <= requests && !replay.given.contains(datagram)) {
+        report.violation(
+            Invariant.PROVEN_HOSTS
+                .broken(
+                    "%s counts again, although its replay of request %s has not given '%.200s', which a client got at %s ms"
+                        .formatted(
+                            host, number, datagram, gotNs.getOrDefault(datagram, 0L) / 1_000_000))
+                .at(host));
+      }
+    });
     replay.isOver = true;
     replay.lacking.clear();
   }
@@ -146,12 +142,11 @@ final class WrongReplays implements Observer {
         long number, byte[] request, byte @Nullable [] own, boolean isLoading) {
       List<String> due =
           firstReplies.computeIfAbsent(text(request), _ -> datagrams(own)).stream()
-              .filter(
-                  each ->
-                      !isOver
-                          && !isLoading
-                          && !given.contains(each)
-                          && gotNs.getOrDefault(each, startNs) < startNs)
+              .filter(each ->
+                  !isOver
+                      && !isLoading
+                      && !given.contains(each)
+                      && gotNs.getOrDefault(each, startNs) < startNs)
               .toList();
       boolean isVictim =
           spoils && !due.isEmpty() && lacking.isEmpty() && random.nextInt(spoilsOneIn) == 0;

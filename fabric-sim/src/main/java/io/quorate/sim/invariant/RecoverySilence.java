@@ -109,11 +109,8 @@ public final class RecoverySilence implements Observer {
                       + "; it needs the answers of "
                       + changes.governing(from, from).stream()
                           .map(Term::configuration)
-                          .map(
-                              each ->
-                                  each.quorums().recovery()
-                                      + " of the acceptors "
-                                      + each.acceptors())
+                          .map(each ->
+                              each.quorums().recovery() + " of the acceptors " + each.acceptors())
                           .collect(Collectors.joining(" and ")))
               .by(node)
               .by(state.begun)

@@ -176,12 +176,8 @@ public final class StaleIncarnationRules implements Observer {
                       + there.acceptors()
                       + ", and has "
                       + all.stream()
-                          .map(
-                              each ->
-                                  "that of node "
-                                      + each.from
-                                      + " in incarnation "
-                                      + each.incarnation)
+                          .map(each ->
+                              "that of node " + each.from + " in incarnation " + each.incarnation)
                           .distinct()
                           .collect(Collectors.joining(", "))
                       + ")"

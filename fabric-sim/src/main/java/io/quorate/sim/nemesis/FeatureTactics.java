@@ -102,10 +102,9 @@ final class FeatureTactics {
     int follower = stage.except(leader).getFirst();
     stage.end(outrun(leader, follower));
     Sighting sent =
-        stage.await(
-            each ->
-                each.step().marks().contains(Mark.SENDS_IN_PARTS)
-                    && each.step().receivers().contains(follower));
+        stage.await(each ->
+            each.step().marks().contains(Mark.SENDS_IN_PARTS)
+                && each.step().receivers().contains(follower));
     if (sent == null) {
       return;
     }

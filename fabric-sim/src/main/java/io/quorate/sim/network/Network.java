@@ -121,14 +121,12 @@ public final class Network {
     description.networkHosts().forEach(each -> hosts.put(each.name(), host(each.name())));
     LoopDetector loops =
         new LoopDetector(simulator, what -> violated(Invariant.NO_FORWARDING_LOOP.broken(what)));
-    fabric.forEveryCable(
-        cable -> {
-          if (cable.forth().from() instanceof SwitchNode
-              && cable.forth().to() instanceof SwitchNode) {
-            cable.forth().addWatcher(loops);
-            cable.back().addWatcher(loops);
-          }
-        });
+    fabric.forEveryCable(cable -> {
+      if (cable.forth().from() instanceof SwitchNode && cable.forth().to() instanceof SwitchNode) {
+        cable.forth().addWatcher(loops);
+        cable.back().addWatcher(loops);
+      }
+    });
   }
 
   private void addPaxosEntries(Fabric description) {

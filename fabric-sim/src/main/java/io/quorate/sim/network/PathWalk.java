@@ -138,13 +138,12 @@ final class PathWalk {
           : "ignored: it is not VXLAN for port " + port;
     }
     byte[] frame = Vxlan.inner(outer, Vxlan.at(outer));
-    queue.add(
-        () -> {
-          List<Lookup> lookups = new ArrayList<>();
-          List<String> results = new ArrayList<>();
-          process(node, frame, port, key, 0, lookups, results);
-          hops.add(new Hop(node.name(), "the tunnel", PacketText.of(frame), lookups, results));
-        });
+    queue.add(() -> {
+      List<Lookup> lookups = new ArrayList<>();
+      List<String> results = new ArrayList<>();
+      process(node, frame, port, key, 0, lookups, results);
+      hops.add(new Hop(node.name(), "the tunnel", PacketText.of(frame), lookups, results));
+    });
     return "decapsulated: tun_id=" + key.id();
   }
 

@@ -58,10 +58,9 @@ public record PingAll(
     hosts.retainAll(other.hosts().stream().map(Host::name).toList());
     return Stream.concat(ReachProbe.all(one).stream(), ReachProbe.all(other).stream())
         .distinct()
-        .filter(
-            probe ->
-                hosts.contains(probe.from())
-                    && (probe.toAddress().isPresent() || hosts.contains(probe.to())))
+        .filter(probe ->
+            hosts.contains(probe.from())
+                && (probe.toAddress().isPresent() || hosts.contains(probe.to())))
         .toList();
   }
 

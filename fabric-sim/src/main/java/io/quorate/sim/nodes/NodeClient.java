@@ -208,12 +208,11 @@ final class NodeClient {
       byte[] request = WatchedMachine.numbered(number, bytes);
       CompletableFuture<byte[]> outcome = call.apply(request);
       WatchedMachine.overwrite(request);
-      return outcome.thenApply(
-          reply -> {
-            byte[] kept = reply.clone();
-            WatchedMachine.overwrite(reply);
-            return kept;
-          });
+      return outcome.thenApply(reply -> {
+        byte[] kept = reply.clone();
+        WatchedMachine.overwrite(reply);
+        return kept;
+      });
     }
 
     private void retry(Computer at, RequestId original) {

@@ -55,10 +55,8 @@ final class NodeOperator {
   Optional<Computer> any(SeededRandom random) {
     List<Computer> up =
         computers.stream()
-            .filter(
-                each ->
-                    each.isUp()
-                        && (isWanted(each.id()) || each.status().voters().contains(each.id())))
+            .filter(each ->
+                each.isUp() && (isWanted(each.id()) || each.status().voters().contains(each.id())))
             .toList();
     return up.isEmpty() ? Optional.empty() : Optional.of(up.get(random.nextInt(up.size())));
   }
@@ -74,11 +72,10 @@ final class NodeOperator {
   boolean isSettled() {
     return acceptedLearners.containsAll(learners)
         && wanted().stream()
-            .allMatch(
-                each ->
-                    each.isUp()
-                        && each.status().voters().equals(List.copyOf(voters))
-                        && each.status().learners().equals(List.copyOf(learners)));
+            .allMatch(each ->
+                each.isUp()
+                    && each.status().voters().equals(List.copyOf(voters))
+                    && each.status().learners().equals(List.copyOf(learners)));
   }
 
   /** Ignores a change that would leave no voter. */
@@ -181,11 +178,10 @@ final class NodeOperator {
     return group ->
         group
             .addLearner(id, address)
-            .thenRun(
-                () -> {
-                  addresses.recorded(id, address);
-                  acceptedLearners.add(id);
-                });
+            .thenRun(() -> {
+              addresses.recorded(id, address);
+              acceptedLearners.add(id);
+            });
   }
 
   private void log(String verb, int id) {

@@ -123,12 +123,10 @@ final class NodeProcess {
   /** Leaves the future's callback, which would swallow exceptions. */
   private <T> void whenDone(CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> then) {
     var _ =
-        future.whenComplete(
-            (result, failure) -> {
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
-              context.simulator().after(0, () -> then.accept(result, cause));
-            });
+        future.whenComplete((result, failure) -> {
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          context.simulator().after(0, () -> then.accept(result, cause));
+        });
   }
 
   /** Runs nothing until the loop is resumed. */

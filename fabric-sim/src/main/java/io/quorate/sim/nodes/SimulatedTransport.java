@@ -85,14 +85,13 @@ public final class SimulatedTransport implements Transport {
   }
 
   void receive(int sourceIp, byte[] datagram) {
-    loop.runWhenAble(
-        () -> {
-          StreamPacket packet = StreamPacket.decode(datagram);
-          Remote remote = remotes.get(packet.from());
-          if (listener != null && remote != null && packet.to() == config.id()) {
-            remote.receive(sourceIp, packet);
-          }
-        });
+    loop.runWhenAble(() -> {
+      StreamPacket packet = StreamPacket.decode(datagram);
+      Remote remote = remotes.get(packet.from());
+      if (listener != null && remote != null && packet.to() == config.id()) {
+        remote.receive(sourceIp, packet);
+      }
+    });
   }
 
   private void tell(Consumer<Listener> news) {

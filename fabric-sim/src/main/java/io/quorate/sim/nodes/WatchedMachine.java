@@ -131,15 +131,14 @@ sealed class WatchedMachine implements StampedStateMachine, FrozenQueryMachine
       return Optional.empty();
     }
     return call("freezeQuery", () -> freezing.freezeQuery(payload(request)))
-        .map(
-            view -> {
-              Consumer<byte[]> check = ledger.asked(this, operation(request), payload(request));
-              return () -> {
-                byte[] answer = reply("the view for query", request, view);
-                check.accept(answer);
-                return answer;
-              };
-            });
+        .map(view -> {
+          Consumer<byte[]> check = ledger.asked(this, operation(request), payload(request));
+          return () -> {
+            byte[] answer = reply("the view for query", request, view);
+            check.accept(answer);
+            return answer;
+          };
+        });
   }
 
   @Override

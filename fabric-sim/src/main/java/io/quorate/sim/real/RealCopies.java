@@ -115,9 +115,8 @@ public final class RealCopies implements AutoCloseable {
     RequestScript script = server.script();
     return Stream.concat(
         state.path().stream()
-            .filter(
-                each ->
-                    each.step.kind() == Step.Kind.REQUEST && each.output().findAny().isPresent())
+            .filter(each ->
+                each.step.kind() == Step.Kind.REQUEST && each.output().findAny().isPresent())
             .limit(1)
             .flatMap(each -> each.step.parts().stream().map(Step::payload)),
         script == null
@@ -166,10 +165,9 @@ public final class RealCopies implements AutoCloseable {
         .skip(Math.max(0, lines.size() - OUTPUT_LINES))
         .forEach(each -> findings.add(PRINTED + Printable.line(each)));
     LibraryLines.in(pair.output().lines())
-        .filter(
-            each ->
-                each.startsWith(LibraryLines.PRIVATE_CHANGE)
-                    || each.startsWith(LibraryLines.REFUSED_WRITE))
+        .filter(each ->
+            each.startsWith(LibraryLines.PRIVATE_CHANGE)
+                || each.startsWith(LibraryLines.REFUSED_WRITE))
         .forEach(findings::add);
     return findings;
   }

@@ -63,22 +63,20 @@ final class ServerState {
     return reports.stream()
         .map(StepReport::datagram)
         .filter(Objects::nonNull)
-        .filter(
-            each -> {
-              List<Segment> segments = each.segments();
-              return segments.isEmpty() || segments.stream().anyMatch(Segment::hasContent);
-            });
+        .filter(each -> {
+          List<Segment> segments = each.segments();
+          return segments.isEmpty() || segments.stream().anyMatch(Segment::hasContent);
+        });
   }
 
   /** The bytes that clients get from the step. */
   byte[] outputBytes() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     output()
-        .forEach(
-            each -> {
-              List<Segment> segments = each.segments();
-              bytes.writeBytes(segments.isEmpty() ? each.payload() : Joined.content(segments));
-            });
+        .forEach(each -> {
+          List<Segment> segments = each.segments();
+          bytes.writeBytes(segments.isEmpty() ? each.payload() : Joined.content(segments));
+        });
     return bytes.toByteArray();
   }
 
@@ -97,9 +95,8 @@ final class ServerState {
     return last.has(StepReport.NO_SOCKET)
         || reports.stream()
             .map(each -> segment(each.datagram()))
-            .anyMatch(
-                each ->
-                    each != null && each.kind() == Segment.Kind.CLOSE && each.has(Segment.REFUSED));
+            .anyMatch(each ->
+                each != null && each.kind() == Segment.Kind.CLOSE && each.has(Segment.REFUSED));
   }
 
   private static @Nullable Segment segment(StepReport.@Nullable Datagram of) {

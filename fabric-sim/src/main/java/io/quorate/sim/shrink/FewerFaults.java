@@ -75,14 +75,13 @@ final class FewerFaults {
     return moments.stream()
         .filter(each -> each.moment().equals(timed.after()))
         .findFirst()
-        .map(
-            trigger ->
-                new TimedFault(
-                    trigger.timeNs() + timed.atNs(),
-                    timed.durationNs(),
-                    timed.fault(),
-                    null,
-                    timed.until()))
+        .map(trigger ->
+            new TimedFault(
+                trigger.timeNs() + timed.atNs(),
+                timed.durationNs(),
+                timed.fault(),
+                null,
+                timed.until()))
         .orElse(timed);
   }
 }

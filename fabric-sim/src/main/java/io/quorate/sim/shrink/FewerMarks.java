@@ -27,15 +27,13 @@ final class FewerMarks {
   private static List<Placed> of(Scenario scenario) {
     List<ListedRequest> requests = FewerRequests.of(scenario);
     return IntStream.range(0, requests.size())
-        .filter(
-            index ->
-                RequestList.spokenBy(scenario, requests.get(index).client()) instanceof RealServer)
+        .filter(index ->
+            RequestList.spokenBy(scenario, requests.get(index).client()) instanceof RealServer)
         .boxed()
-        .flatMap(
-            index ->
-                ScriptLine.parse(requests.get(index).text()).marks().stream()
-                    .distinct()
-                    .map(mark -> new Placed(index, mark)))
+        .flatMap(index ->
+            ScriptLine.parse(requests.get(index).text()).marks().stream()
+                .distinct()
+                .map(mark -> new Placed(index, mark)))
         .toList();
   }
 

@@ -227,12 +227,11 @@ public final class Shrinker {
   private static Stream<Scenario> withoutOne(Scenario scenario) {
     List<TimedFault> faults = scenario.faults().faults();
     return IntStream.range(0, faults.size())
-        .mapToObj(
-            index -> {
-              List<TimedFault> others = new ArrayList<>(faults);
-              others.remove(index);
-              return scenario.with(FaultSchedule.keeping(others));
-            });
+        .mapToObj(index -> {
+          List<TimedFault> others = new ArrayList<>(faults);
+          others.remove(index);
+          return scenario.with(FaultSchedule.keeping(others));
+        });
   }
 
   /** Makes latencies constant and ties faults to events. */

@@ -213,10 +213,9 @@ final class Targets {
 
   private boolean isNextToLeader(String node) {
     return switchLinks.stream()
-        .anyMatch(
-            link ->
-                (link.a().equals(node) && link.b().equals(leader))
-                    || (link.b().equals(node) && link.a().equals(leader)));
+        .anyMatch(link ->
+            (link.a().equals(node) && link.b().equals(leader))
+                || (link.b().equals(node) && link.a().equals(leader)));
   }
 
   boolean canStrand() {

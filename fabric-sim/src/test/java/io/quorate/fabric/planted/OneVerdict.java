@@ -35,18 +35,16 @@ public final class OneVerdict {
   /** With {@code -Dquorate.keep=DIR}, the runs stay in that folder. */
   public static void require(Scenario scenario, Verdict.Invalid found) {
     String kept = System.getProperty("quorate.keep");
-    UncheckedIo.run(
-        () -> {
-          Path folder =
-              kept == null
-                  ? Files.createTempDirectory("verdict")
-                  : Files.createTempDirectory(Path.of(kept), "verdict");
-          require(
-              scenario, found.deadEnd().stuck().getFirst().operation().id(), folder.resolve("run"));
-          if (kept == null) {
-            FileTrees.delete(folder);
-          }
-        });
+    UncheckedIo.run(() -> {
+      Path folder =
+          kept == null
+              ? Files.createTempDirectory("verdict")
+              : Files.createTempDirectory(Path.of(kept), "verdict");
+      require(scenario, found.deadEnd().stuck().getFirst().operation().id(), folder.resolve("run"));
+      if (kept == null) {
+        FileTrees.delete(folder);
+      }
+    });
   }
 
   private static void require(Scenario scenario, int operation, Path place) throws IOException {
@@ -72,11 +70,10 @@ public final class OneVerdict {
             "explain", String.join("\n", CauseText.of(saved).lines()),
             "the kit", String.join("\n", CauseText.of(saved).brief(1)),
             "view", wrong.findings().explanation());
-    texts.forEach(
-        (reader, text) ->
-            assertThat(text)
-                .as("%s of %s", reader, place)
-                .containsPattern("\\(operation " + operation + "[,)]"));
+    texts.forEach((reader, text) ->
+        assertThat(text)
+            .as("%s of %s", reader, place)
+            .containsPattern("\\(operation " + operation + "[,)]"));
   }
 
   private static String checked(Path file) {

@@ -65,10 +65,9 @@ final class LastingStoriesTest {
               return run.count(Figure.REQUESTS_SKIPPED) == 1
                   && IntStream.range(0, run.history().size())
                       .mapToObj(run.history()::operation)
-                      .anyMatch(
-                          each ->
-                              each.returnedNs() - each.invokedNs() > 1_000 * MS
-                                  && each.returnedNs() < 6_000 * MS);
+                      .anyMatch(each ->
+                          each.returnedNs() - each.invokedNs() > 1_000 * MS
+                              && each.returnedNs() < 6_000 * MS);
             });
   }
 

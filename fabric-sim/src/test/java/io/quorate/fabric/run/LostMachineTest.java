@@ -22,11 +22,10 @@ final class LostMachineTest {
 
     assertThat(IntStream.range(0, history.size()).mapToObj(history::operation))
         .as("the operations of %s", story)
-        .anyMatch(
-            each ->
-                each.call().outcome() == Outcome.OK
-                    && each.invokedNs() > fromSecond * SECOND_NS
-                    && each.returnedNs() < toSecond * SECOND_NS);
+        .anyMatch(each ->
+            each.call().outcome() == Outcome.OK
+                && each.invokedNs() > fromSecond * SECOND_NS
+                && each.returnedNs() < toSecond * SECOND_NS);
   }
 
   @Test

@@ -38,9 +38,8 @@ class MinorityStoriesTest {
             "clock-rate: {on: S1, rate: 20}",
             "messages: {drop: all, from: [S2, S3], to: [S1], one-way: yes}",
             "messages: {drop: all, from: [S1], to: [S2, S3], one-way: yes}")
-        .flatMap(
-            fault ->
-                Stream.of(Arguments.of("wan-three-kv", fault), Arguments.of("wan-three", fault)));
+        .flatMap(fault ->
+            Stream.of(Arguments.of("wan-three-kv", fault), Arguments.of("wan-three", fault)));
   }
 
   @Tag("long")

@@ -110,11 +110,10 @@ class NodeRunTest {
     assertThat(events(TraceEvent.Kind.RECEIVE, 0, 400))
         .filteredOn(each -> each.node().equals("S3") && each.peer().equals("S2"))
         .as("h1 reaches h7 through S2")
-        .anyMatch(
-            each ->
-                each.text()
-                    .contains(
-                        "nw_src=" + FABRIC.host("h1").ip() + ",nw_dst=" + FABRIC.host("h7").ip()));
+        .anyMatch(each ->
+            each.text()
+                .contains(
+                    "nw_src=" + FABRIC.host("h1").ip() + ",nw_dst=" + FABRIC.host("h7").ip()));
     assertThat(events(TraceEvent.Kind.DROP, 9, 400)).isNotEmpty();
     assertThat(Files.readString(directory.resolve("run/trace.pcapng"), ISO_8859_1))
         .contains("put marker");

@@ -29,11 +29,10 @@ final class RecoveryStoriesTest {
           .map(String::strip)
           .filter(line -> line.startsWith("- {"))
           .map(line -> List.of(line.substring(3, line.length() - 1).split(", ")))
-          .forEach(
-              words ->
-                  story.at(
-                      words.getFirst().substring("at: ".length()),
-                      words.subList(1, words.size()).toArray(String[]::new)));
+          .forEach(words ->
+              story.at(
+                  words.getFirst().substring("at: ".length()),
+                  words.subList(1, words.size()).toArray(String[]::new)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

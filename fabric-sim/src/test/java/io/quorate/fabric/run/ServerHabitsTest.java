@@ -293,15 +293,13 @@ final class ServerHabitsTest {
   /** Each key is written once and read at the end, so no later write can hide a lost one. */
   private static List<ListedRequest> writesAndThenReads() {
     return Stream.of("put k%d kept", "get k%d")
-        .flatMap(
-            text ->
-                IntStream.range(0, WRITES)
-                    .mapToObj(
-                        key ->
-                            new ListedRequest(
-                                "c1." + key % WRITERS,
-                                text.startsWith("put") ? 0 : 1_000_000_000,
-                                text.formatted(key))))
+        .flatMap(text ->
+            IntStream.range(0, WRITES)
+                .mapToObj(key ->
+                    new ListedRequest(
+                        "c1." + key % WRITERS,
+                        text.startsWith("put") ? 0 : 1_000_000_000,
+                        text.formatted(key))))
         .toList();
   }
 
@@ -309,14 +307,13 @@ final class ServerHabitsTest {
   void aFatalRequestIsSkipped() {
     assertThat(
             LongStream.range(0, 20)
-                .anyMatch(
-                    seed ->
-                        with("fatal-requests")
-                                .seed(seed)
-                                .lasting("0.05s")
-                                .isFine()
-                                .count(Figure.REQUESTS_SKIPPED)
-                            > 0))
+                .anyMatch(seed ->
+                    with("fatal-requests")
+                            .seed(seed)
+                            .lasting("0.05s")
+                            .isFine()
+                            .count(Figure.REQUESTS_SKIPPED)
+                        > 0))
         .isTrue();
   }
 }

@@ -20,12 +20,11 @@ class SeveralGroupsStoriesTest {
 
     assertThat(run.services()).extracting(ServiceVerdict::group).containsExactly(1, 2);
     assertThat(run.services())
-        .allSatisfy(
-            service -> {
-              assertThat(service.verdict()).isInstanceOf(Verdict.Valid.class);
-              assertThat(service.answered()).isGreaterThan(100);
-              assertThat(service.slots()).isEqualTo(service.answered());
-            });
+        .allSatisfy(service -> {
+          assertThat(service.verdict()).isInstanceOf(Verdict.Valid.class);
+          assertThat(service.answered()).isGreaterThan(100);
+          assertThat(service.slots()).isEqualTo(service.answered());
+        });
     assertThat(run.count(Figure.ELECTIONS)).isZero();
     assertThat(run.count(Figure.RETRIES)).isZero();
   }

@@ -35,15 +35,15 @@ final class StarNetwork {
       links.append("  - {between: [C, T%d], latency: 100us, bandwidth: unlimited}\n".formatted(i));
     }
     return """
-        fabric: star
-        switches: [E, C, %s]
-        paxos: {members: %s, %s}
-        hosts:
-          - {client: c1, on: E, latency: 10us, bandwidth: unlimited}
-        %slinks:
-          - {between: [E, C], latency: 100us, bandwidth: unlimited}
-        %s%s
-        """
+    fabric: star
+    switches: [E, C, %s]
+    paxos: {members: %s, %s}
+    hosts:
+      - {client: c1, on: E, latency: 10us, bandwidth: unlimited}
+    %slinks:
+      - {between: [E, C], latency: 100us, bandwidth: unlimited}
+    %s%s
+    """
         .formatted(String.join(", ", names), names, group, hosts, links, top);
   }
 

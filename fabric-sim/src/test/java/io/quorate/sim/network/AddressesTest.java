@@ -53,10 +53,8 @@ final class AddressesTest {
             "{vlan: 10, server", "{vlan: 10, routes: {to: 172.16.0.0/12, via: 10.0.1.11}, server");
     assertThat(
             Stream.of("172.17.0.1", "172.32.0.1", "10.0.1.7")
-                .map(
-                    to ->
-                        Ipv4Address.format(
-                            network.host("h2").config().nextHop(Ipv4Address.parse(to)))))
+                .map(to ->
+                    Ipv4Address.format(network.host("h2").config().nextHop(Ipv4Address.parse(to)))))
         .containsExactly("10.0.1.11", "10.0.1.1", "10.0.1.7");
   }
 

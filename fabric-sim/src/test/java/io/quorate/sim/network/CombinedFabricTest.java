@@ -135,11 +135,11 @@ final class CombinedFabricTest {
       delimiter = '|',
       textBlock =
           """
-      forwarding, classifier]         | forwarding]         | no app gets the frames of ordinary hosts
-      21/24, gateway: 10.0.1.1        | 21/24               | "c1" has no route to the service
-      10.0.1.21/24, gateway: 10.0.1.1 | dhcp                | need a fixed address
-      10.0.8.1}                       | 10.0.8.1, listen: tcp/1} | is not for service hosts
-      """)
+          forwarding, classifier]         | forwarding]         | no app gets the frames of ordinary hosts
+          21/24, gateway: 10.0.1.1        | 21/24               | "c1" has no route to the service
+          10.0.1.21/24, gateway: 10.0.1.1 | dhcp                | need a fixed address
+          10.0.8.1}                       | 10.0.8.1, listen: tcp/1} | is not for service hosts
+          """)
   void aFileThatCannotWorkIsRefused(String right, String wrong, String message) {
     assertThatThrownBy(() -> new FlowBook(campus(right, wrong)))
         .isInstanceOf(BadFile.class)

@@ -68,25 +68,25 @@ final class DrawnNetwork {
     }
     text.append(
         """
-      pipeline:
-        classifier: {goto: VLAN}
-        VLAN: {goto: [DHCP], config: {access: {%s}}}
-        DHCP:
-          terminates: yes
-          goto: L2
-          config: {pools: [{vlan: 1, server: 10.0.1.1/24, range: 10.0.1.100-10.0.1.199}]}
-        L2: {terminates: yes, goto: [ARP, L3], config: {shortest-paths: %s, forget: %s}}
-        ARP:
-        L3:
-          lookup: L2
-          config:
-            hosts: %s
-            gateways: [{vlan: 1, address: 10.0.1.1/24}, {vlan: 2, address: 10.0.2.1/24}]
-      expect:
-        - {from: all, to: all, reach: no}
-        - {from: %5$s, to: %5$s}
-        - {from: %6$s, to: %6$s}
-      """
+        pipeline:
+          classifier: {goto: VLAN}
+          VLAN: {goto: [DHCP], config: {access: {%s}}}
+          DHCP:
+            terminates: yes
+            goto: L2
+            config: {pools: [{vlan: 1, server: 10.0.1.1/24, range: 10.0.1.100-10.0.1.199}]}
+          L2: {terminates: yes, goto: [ARP, L3], config: {shortest-paths: %s, forget: %s}}
+          ARP:
+          L3:
+            lookup: L2
+            config:
+              hosts: %s
+              gateways: [{vlan: 1, address: 10.0.1.1/24}, {vlan: 2, address: 10.0.2.1/24}]
+        expect:
+          - {from: all, to: all, reach: no}
+          - {from: %5$s, to: %5$s}
+          - {from: %6$s, to: %6$s}
+        """
             .formatted(
                 access,
                 either("yes", "no"),

@@ -96,12 +96,12 @@ final class EveryFrameTest {
       delimiter = '|',
       textBlock =
           """
-      east | table=0,in_port=g1,arp,actions=output:h1,resubmit(,10) | isolation | a frame of g1 reached h1
-      east | table=0,in_port=g1,ip,actions=clone(mod_dl_src:02:7b:00:00:00:01,output:h1),resubmit(,10) | isolation | a frame of g1 reached h1
-      east | table=0,in_port=core,dl_vlan=30,actions=output:h1,resubmit(,10) | isolation | reached h1 in VLAN 30
-      east | table=0,in_port=h1,ip,dl_dst=h3,actions=output:h2,resubmit(,10) | no needless flooding | h2 got the packets from 10.0.1.11 to h3
-      east/core | table=0,dl_vlan=30,arp,actions=IN_PORT,resubmit(,10) | no forwarding loop | 3 times
-      """)
+          east | table=0,in_port=g1,arp,actions=output:h1,resubmit(,10) | isolation | a frame of g1 reached h1
+          east | table=0,in_port=g1,ip,actions=clone(mod_dl_src:02:7b:00:00:00:01,output:h1),resubmit(,10) | isolation | a frame of g1 reached h1
+          east | table=0,in_port=core,dl_vlan=30,actions=output:h1,resubmit(,10) | isolation | reached h1 in VLAN 30
+          east | table=0,in_port=h1,ip,dl_dst=h3,actions=output:h2,resubmit(,10) | no needless flooding | h2 got the packets from 10.0.1.11 to h3
+          east/core | table=0,dl_vlan=30,arp,actions=IN_PORT,resubmit(,10) | no forwarding loop | 3 times
+          """)
   void aPlantedEntryIsFound(String switches, String entry, String invariant, String what) {
     Network network = checked(Campus.edited());
     for (String name : switches.split("/", -1)) {
@@ -118,11 +118,10 @@ final class EveryFrameTest {
 
     assertThat(network.violations())
         .first()
-        .satisfies(
-            found -> {
-              assertThat(found.invariant()).isEqualTo(invariant);
-              assertThat(found.what()).contains(what);
-            });
+        .satisfies(found -> {
+          assertThat(found.invariant()).isEqualTo(invariant);
+          assertThat(found.what()).contains(what);
+        });
   }
 
   @Test

@@ -52,22 +52,22 @@ final class NetworkRunTest {
         Campus.edited(
             "fabric: campus",
             """
-        fabric: campus
-        sampling:
-          flows:
-            - {name: all, match: "udp,tp_dst=53", one-in: 1}
-            - {name: some, match: icmp, one-in: 4}
-            - {name: lost, match: dropped, one-in: 1}""");
+            fabric: campus
+            sampling:
+              flows:
+                - {name: all, match: "udp,tp_dst=53", one-in: 1}
+                - {name: some, match: icmp, one-in: 4}
+                - {name: lost, match: dropped, one-in: 1}\
+            """);
     RunResult result = run(sampled, 1);
 
     assertThat(result.digest()).isEqualTo(run(Campus.edited(), 1).digest());
     assertThat(result.samplers())
         .hasSize(3)
-        .allSatisfy(
-            each -> {
-              assertThat(each.samples()).isPositive();
-              assertThat(each.packets().contains((double) each.counted())).as(each.text()).isTrue();
-            });
+        .allSatisfy(each -> {
+          assertThat(each.samples()).isPositive();
+          assertThat(each.packets().contains((double) each.counted())).as(each.text()).isTrue();
+        });
   }
 
   @Test
@@ -97,11 +97,11 @@ final class NetworkRunTest {
             new TextFile(
                 "faults",
                 """
-        faults:
-          - {at: 0, controller-delay: {on: WAN0, extra: 20ms}, for: 10ms}
-          - {at: 60ms, flow-wipe: WAN0}
-          - {at: 120ms, crash: S1, for: 10ms}
-        """),
+                faults:
+                  - {at: 0, controller-delay: {on: WAN0, extra: 20ms}, for: 10ms}
+                  - {at: 60ms, flow-wipe: WAN0}
+                  - {at: 120ms, crash: S1, for: 10ms}
+                """),
             fabric);
     RunResult result = run(new Scenario(fabric, Workload.parse("kv"), faults, 1, 200 * MS));
 

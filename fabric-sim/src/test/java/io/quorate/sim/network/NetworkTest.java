@@ -23,12 +23,11 @@ final class NetworkTest {
     List<String> seen = new ArrayList<>();
     network
         .channels()
-        .watch(
-            (node, kind, description) -> {
-              if (kind == wanted) {
-                seen.add(node + " " + description.get());
-              }
-            });
+        .watch((node, kind, description) -> {
+          if (kind == wanted) {
+            seen.add(node + " " + description.get());
+          }
+        });
     return seen;
   }
 

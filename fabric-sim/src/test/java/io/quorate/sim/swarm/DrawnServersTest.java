@@ -24,14 +24,9 @@ final class DrawnServersTest {
   private static List<FaultSchedule> drawn(Fabric fabric, TimedFault... faults) {
     FaultSchedule given = new FaultSchedule(List.of(faults));
     return LongStream.range(0, 200)
-        .mapToObj(
-            seed ->
-                DrawnServers.add(
-                    given,
-                    fabric,
-                    seed % 4 == 0 ? Protocol.DNS : Protocol.KEY_VALUE,
-                    seed,
-                    1_000 * MS))
+        .mapToObj(seed ->
+            DrawnServers.add(
+                given, fabric, seed % 4 == 0 ? Protocol.DNS : Protocol.KEY_VALUE, seed, 1_000 * MS))
         .toList();
   }
 
@@ -48,12 +43,11 @@ final class DrawnServersTest {
 
     assertThat(drawn)
         .map(each -> DrawnServers.ofStreams(each, drawn.indexOf(each)))
-        .flatMap(
-            each ->
-                List.of(
-                    each,
-                    campaign.lasting(seeds.nextLong()).faults(),
-                    campaign.refusing(seeds.nextLong()).faults()))
+        .flatMap(each ->
+            List.of(
+                each,
+                campaign.lasting(seeds.nextLong()).faults(),
+                campaign.refusing(seeds.nextLong()).faults()))
         .flatMap(ServerHabit::in)
         .containsOnly(ServerHabit.values());
     assertThat(drawn).filteredOn(FaultSchedule.NONE::equals).hasSizeBetween(70, 120);
@@ -73,11 +67,10 @@ final class DrawnServersTest {
     };
 
     assertThat(drawn(WAN_THREE, faults))
-        .allMatch(
-            each ->
-                ServerHabit.in(each).contains(ServerHabit.WRONG_REPLAY)
-                    ? ofHosts(each).containsAll(List.of(faults))
-                    : ofHosts(each).equals(List.of(faults)));
+        .allMatch(each ->
+            ServerHabit.in(each).contains(ServerHabit.WRONG_REPLAY)
+                ? ofHosts(each).containsAll(List.of(faults))
+                : ofHosts(each).equals(List.of(faults)));
   }
 
   @Test

@@ -56,9 +56,8 @@ final class HostFaultsTest {
         .flatMap(faults -> ofHosts(faults, "crash"))
         .anyMatch(each -> each.durationNs() < SECOND_NS / 100);
     assertThat(SCHEDULES)
-        .anyMatch(
-            faults ->
-                ofHosts(faults, "crash").stream().map(TimedFault::fault).distinct().count() == 9);
+        .anyMatch(faults ->
+            ofHosts(faults, "crash").stream().map(TimedFault::fault).distinct().count() == 9);
   }
 
   @Test
@@ -71,11 +70,10 @@ final class HostFaultsTest {
   @Test
   void allHostsMayRebootAtOnce() {
     assertThat(SCHEDULES)
-        .anyMatch(
-            faults ->
-                ofHosts(faults, "reboot").stream()
-                    .collect(Collectors.groupingBy(TimedFault::atNs, Collectors.counting()))
-                    .containsValue(9L));
+        .anyMatch(faults ->
+            ofHosts(faults, "reboot").stream()
+                .collect(Collectors.groupingBy(TimedFault::atNs, Collectors.counting()))
+                .containsValue(9L));
   }
 
   @Test

@@ -20,13 +20,12 @@ class LeaderScenariosTest {
   private static List<List<TimedFault>> scenes(String name) {
     Fabric fabric = TestFabrics.shipped(name);
     return LongStream.range(0, 200)
-        .mapToObj(
-            seed -> {
-              FaultRandom dice = new FaultRandom(new SplittableRandom(seed));
-              Targets targets = new Targets(fabric, dice);
-              ClockFaults clocks = new ClockFaults(dice, ClockFaults.strictest(fabric));
-              return new LeaderScenarios(fabric.group(), targets, clocks, dice, 0, END_NS).draw();
-            })
+        .mapToObj(seed -> {
+          FaultRandom dice = new FaultRandom(new SplittableRandom(seed));
+          Targets targets = new Targets(fabric, dice);
+          ClockFaults clocks = new ClockFaults(dice, ClockFaults.strictest(fabric));
+          return new LeaderScenarios(fabric.group(), targets, clocks, dice, 0, END_NS).draw();
+        })
         .filter(scene -> !scene.isEmpty())
         .toList();
   }
@@ -49,14 +48,13 @@ class LeaderScenariosTest {
   void withLeasesTheLeadersClockIsSlowAllOthersAreFast() {
     assertThat(scenes("wan-three-kv-leases"))
         .hasSizeBetween(115, 150)
-        .allSatisfy(
-            scene ->
-                assertThat(scene.stream().map(TimedFault::fault))
-                    .filteredOn(Fault.ClockRate.class::isInstance)
-                    .containsExactly(
-                        new Fault.ClockRate("S1", 0.95),
-                        new Fault.ClockRate("S2", 1.05),
-                        new Fault.ClockRate("S3", 1.05)));
+        .allSatisfy(scene ->
+            assertThat(scene.stream().map(TimedFault::fault))
+                .filteredOn(Fault.ClockRate.class::isInstance)
+                .containsExactly(
+                    new Fault.ClockRate("S1", 0.95),
+                    new Fault.ClockRate("S2", 1.05),
+                    new Fault.ClockRate("S3", 1.05)));
   }
 
   @Test
@@ -83,11 +81,10 @@ class LeaderScenariosTest {
     assertThat(scenes("wan-three-kv-leases"))
         .filteredOn(scene -> has(scene, Fault.Pause.class))
         .isNotEmpty()
-        .allSatisfy(
-            scene ->
-                assertThat(scene)
-                    .filteredOn(timed -> timed.fault() instanceof Fault.Pause)
-                    .extracting(TimedFault::fault)
-                    .containsOnly(new Fault.Pause("WAN1")));
+        .allSatisfy(scene ->
+            assertThat(scene)
+                .filteredOn(timed -> timed.fault() instanceof Fault.Pause)
+                .extracting(TimedFault::fault)
+                .containsOnly(new Fault.Pause("WAN1")));
   }
 }

@@ -34,11 +34,10 @@ final class StorageScenariosTest {
                     fabric.group().reads()),
             fabric.mtuBytes());
     return LongStream.range(0, SEEDS)
-        .mapToObj(
-            seed -> {
-              FaultRandom dice = new FaultRandom(new SplittableRandom(seed));
-              return new StorageScenarios(small, new Targets(small, dice), dice, 0, END_NS).draw();
-            })
+        .mapToObj(seed -> {
+          FaultRandom dice = new FaultRandom(new SplittableRandom(seed));
+          return new StorageScenarios(small, new Targets(small, dice), dice, 0, END_NS).draw();
+        })
         .filter(scene -> !scene.isEmpty())
         .toList();
   }
@@ -81,12 +80,10 @@ final class StorageScenariosTest {
       assertThat(scene)
           .filteredOn(timed -> timed.fault() instanceof Fault.Crash)
           .filteredOn(timed -> timed.atNs() >= setBack.endNs())
-          .allSatisfy(
-              gone ->
-                  assertThat(gone.atNs() - setBack.endNs())
-                      .isBetween(
-                          isPowerCut ? 120_000_000L : 2_000_000L,
-                          isPowerCut ? END_NS : 15_000_000L));
+          .allSatisfy(gone ->
+              assertThat(gone.atNs() - setBack.endNs())
+                  .isBetween(
+                      isPowerCut ? 120_000_000L : 2_000_000L, isPowerCut ? END_NS : 15_000_000L));
     }
   }
 
@@ -95,22 +92,19 @@ final class StorageScenariosTest {
     Fabric fabric = TestFabrics.shipped("wan-three-standby");
     List<List<TimedFault>> scenes =
         LongStream.range(0, SEEDS)
-            .mapToObj(
-                seed -> {
-                  FaultRandom dice = new FaultRandom(new SplittableRandom(seed));
-                  Targets targets = new Targets(fabric, dice);
-                  return new ReconfigurationScenario(fabric.group(), targets, dice, 0, END_NS)
-                      .draw();
-                })
+            .mapToObj(seed -> {
+              FaultRandom dice = new FaultRandom(new SplittableRandom(seed));
+              Targets targets = new Targets(fabric, dice);
+              return new ReconfigurationScenario(fabric.group(), targets, dice, 0, END_NS).draw();
+            })
             .filter(scene -> !scene.isEmpty())
             .toList();
 
     assertThat(scenes)
         .hasSizeBetween(SEEDS / 6, SEEDS / 3)
-        .allSatisfy(
-            scene ->
-                assertThat(scene)
-                    .filteredOn(timed -> timed.fault() instanceof Fault.Reconfigure)
-                    .hasSizeGreaterThan(1));
+        .allSatisfy(scene ->
+            assertThat(scene)
+                .filteredOn(timed -> timed.fault() instanceof Fault.Reconfigure)
+                .hasSizeGreaterThan(1));
   }
 }

@@ -246,10 +246,8 @@ class SwarmProperties {
   @Test
   void clientsLinksAreImpairedToo() {
     assertThat(schedules(300).flatMap(schedule -> schedule.faults().stream()))
-        .anyMatch(
-            timed ->
-                timed.fault() instanceof Fault.Loss(String link, double _)
-                    && link.equals("c1-WAN0"));
+        .anyMatch(timed ->
+            timed.fault() instanceof Fault.Loss(String link, double _) && link.equals("c1-WAN0"));
   }
 
   @Test
@@ -271,14 +269,13 @@ class SwarmProperties {
     assertThat(rates).contains(0.95, 1.05);
     assertThat(IntStream.range(0, 400).mapToObj(seed -> draw(leased, seed)))
         .as("one fault a clock")
-        .allSatisfy(
-            schedule ->
-                assertThat(
-                        schedule.faults().stream()
-                            .map(TimedFault::fault)
-                            .filter(Fault.ClockRate.class::isInstance)
-                            .map(fault -> ((Fault.ClockRate) fault).node()))
-                    .doesNotHaveDuplicates());
+        .allSatisfy(schedule ->
+            assertThat(
+                    schedule.faults().stream()
+                        .map(TimedFault::fault)
+                        .filter(Fault.ClockRate.class::isInstance)
+                        .map(fault -> ((Fault.ClockRate) fault).node()))
+                .doesNotHaveDuplicates());
   }
 
   @Test

@@ -292,11 +292,8 @@ public record Fabric(
   /** The same fabric where a group has another id. */
   public Fabric renumbered(int former, int next) {
     List<Tenant> renamed = new ArrayList<>(services());
-    renamed.replaceAll(
-        each ->
-            each.group().id() == former
-                ? new Tenant(each.service(), each.group().withId(next))
-                : each);
+    renamed.replaceAll(each ->
+        each.group().id() == former ? new Tenant(each.service(), each.group().withId(next)) : each);
     List<Host> moved =
         hosts.stream().map(each -> each.group() == former ? each.of(next) : each).toList();
     return copy(mtuBytes, renamed, moved, flows, pipeline);

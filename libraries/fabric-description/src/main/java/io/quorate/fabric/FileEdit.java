@@ -85,9 +85,8 @@ final class FileEdit {
     boolean ofLinks = isKey(path.getFirst(), "links");
     List<List<String>> names =
         IntStream.range(0, entries.size())
-            .mapToObj(
-                at ->
-                    ofLinks ? List.of(written.links().get(at).name()) : hostNames(entries.get(at)))
+            .mapToObj(at ->
+                ofLinks ? List.of(written.links().get(at).name()) : hostNames(entries.get(at)))
             .toList();
     for (int at = 0; at < names.size(); at++) {
       if (names.get(at).equals(List.of(name))) {

@@ -98,12 +98,11 @@ public record TopologyChange(Fabric before, Fabric after, Parts removed, Parts a
       Fabric one, Map<String, List<Wire>> its, Fabric other, Map<String, List<Wire>> others) {
     Set<String> switches = byName(other.switches(), Switch::name).keySet();
     Set<Link> links = new LinkedHashSet<>();
-    its.forEach(
-        (owner, wires) -> {
-          if (!wires.equals(others.get(owner))) {
-            wires.forEach(wire -> links.add(wire.link()));
-          }
-        });
+    its.forEach((owner, wires) -> {
+      if (!wires.equals(others.get(owner))) {
+        wires.forEach(wire -> links.add(wire.link()));
+      }
+    });
     return new Parts(
         one.switches().stream().filter(each -> !switches.contains(each.name())).toList(),
         one.hosts().stream()

@@ -299,12 +299,11 @@ final class FabricBuilderTest {
         .link("WAN0", "S1")
         .link("S1", "S2", link -> say("link", said, link))
         .link("S2", "S3")
-        .group(
-            group -> {
-              group.members("S1", "S2", "S3");
-              say("group", said, group);
-              say("service", said, group);
-            })
+        .group(group -> {
+          group.members("S1", "S2", "S3");
+          say("group", said, group);
+          say("service", said, group);
+        })
         .build();
   }
 

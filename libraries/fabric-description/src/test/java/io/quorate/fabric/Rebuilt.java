@@ -19,12 +19,11 @@ final class Rebuilt {
     fabric.links().forEach(each -> builder.link(each.a(), each.b(), link -> link(link, each)));
     fabric.flows().forEach(each -> builder.flow(each.text()));
     return builder
-        .group(
-            group -> {
-              group(group, fabric.group());
-              timing(group, fabric.group());
-              service(group, fabric.service());
-            })
+        .group(group -> {
+          group(group, fabric.group());
+          timing(group, fabric.group());
+          service(group, fabric.service());
+        })
         .build();
   }
 

@@ -124,16 +124,15 @@ final class Connector {
             settings.tls(),
             () -> handlers(made, settings));
     var _ =
-        connecting.addListener(
-            done -> {
-              if (!done.isSuccess()) {
-                unreachable = String.valueOf(done.cause().getMessage());
-                if (!settings.reconnects()) {
-                  first.completeExceptionally(done.cause());
-                }
-                dialLater();
-              }
-            });
+        connecting.addListener(done -> {
+          if (!done.isSuccess()) {
+            unreachable = String.valueOf(done.cause().getMessage());
+            if (!settings.reconnects()) {
+              first.completeExceptionally(done.cause());
+            }
+            dialLater();
+          }
+        });
     var _ = made.ended().thenAccept(this::lost);
     var _ = made.greeted().thenAccept(version -> introduce(made));
     expireGreeting(made, connecting.channel());
@@ -203,34 +202,31 @@ final class Connector {
                 new OpenFlowMessage.SetConfig(0, WHOLE_FRAMES))
             : List.of(new OpenFlowMessage.SetConfig(0, WHOLE_FRAMES));
     return with.tell(wishes)
-        .thenCompose(
-            refusals -> {
-              if (!refusals.isEmpty()) {
-                String error = ErrorNames.text(with.version(), refusals.getFirst().error());
-                throw new OpenFlowException("the switch refused the connection settings: " + error);
-              }
-              return with.ask("the features request", new OpenFlowMessage.FeaturesRequest());
-            })
-        .thenApply(
-            answer -> {
-              if (answer instanceof OpenFlowMessage.FeaturesReply reply) {
-                return reply.features();
-              }
-              throw new OpenFlowException("no reply to the features request");
-            });
+        .thenCompose(refusals -> {
+          if (!refusals.isEmpty()) {
+            String error = ErrorNames.text(with.version(), refusals.getFirst().error());
+            throw new OpenFlowException("the switch refused the connection settings: " + error);
+          }
+          return with.ask("the features request", new OpenFlowMessage.FeaturesRequest());
+        })
+        .thenApply(answer -> {
+          if (answer instanceof OpenFlowMessage.FeaturesReply reply) {
+            return reply.features();
+          }
+          throw new OpenFlowException("no reply to the features request");
+        });
   }
 
   private void introduce(OpenFlowConnection with) {
     var _ =
         introduction(with)
-            .whenComplete(
-                (features, failure) -> {
-                  if (failure == null) {
-                    begin(with, features);
-                  } else {
-                    with.close("the handshake failed: " + failure.getMessage());
-                  }
-                });
+            .whenComplete((features, failure) -> {
+              if (failure == null) {
+                begin(with, features);
+              } else {
+                with.close("the handshake failed: " + failure.getMessage());
+              }
+            });
   }
 
   /** Makes a connection the current one after its handshake. */

@@ -74,18 +74,16 @@ public final class FlowSync {
     put(meters, metersThere, Change.AddMeter::new, Change.ModifyMeter::new);
     put(groups, groupsThere, Change.AddGroup::new, Change.ModifyGroup::new);
     flows(by(have.flows(), SwitchFlow::key), by(want.flows(), SwitchFlow::key));
-    groupsThere.forEach(
-        (id, group) -> {
-          if (!groups.containsKey(id) && scope.groups().test(id)) {
-            changes.add(new Change.DeleteGroup(group));
-          }
-        });
-    metersThere.forEach(
-        (id, meter) -> {
-          if (!meters.containsKey(id) && scope.meters().test(id)) {
-            changes.add(new Change.DeleteMeter(meter));
-          }
-        });
+    groupsThere.forEach((id, group) -> {
+      if (!groups.containsKey(id) && scope.groups().test(id)) {
+        changes.add(new Change.DeleteGroup(group));
+      }
+    });
+    metersThere.forEach((id, meter) -> {
+      if (!meters.containsKey(id) && scope.meters().test(id)) {
+        changes.add(new Change.DeleteMeter(meter));
+      }
+    });
     return List.copyOf(changes);
   }
 
@@ -97,33 +95,30 @@ public final class FlowSync {
 
   private <K, V> void put(
       Map<K, V> want, Map<K, V> have, Function<V, Change> add, Function<V, Change> modify) {
-    want.forEach(
-        (id, one) -> {
-          V there = have.get(id);
-          if (there == null) {
-            changes.add(add.apply(one));
-          } else if (!there.equals(one)) {
-            changes.add(modify.apply(one));
-          }
-        });
+    want.forEach((id, one) -> {
+      V there = have.get(id);
+      if (there == null) {
+        changes.add(add.apply(one));
+      } else if (!there.equals(one)) {
+        changes.add(modify.apply(one));
+      }
+    });
   }
 
   private void flows(Map<SwitchFlow.Key, SwitchFlow> have, Map<SwitchFlow.Key, SwitchFlow> want) {
-    have.forEach(
-        (key, flow) -> {
-          if (!want.containsKey(key) && scope.flows().test(flow)) {
-            changes.add(new Change.DeleteFlow(flow));
-          }
-        });
-    want.forEach(
-        (key, flow) -> {
-          SwitchFlow there = have.get(key);
-          if (there == null) {
-            changes.add(new Change.AddFlow(flow));
-          } else if (!there.equals(flow)) {
-            changes.add(replacement(there, flow));
-          }
-        });
+    have.forEach((key, flow) -> {
+      if (!want.containsKey(key) && scope.flows().test(flow)) {
+        changes.add(new Change.DeleteFlow(flow));
+      }
+    });
+    want.forEach((key, flow) -> {
+      SwitchFlow there = have.get(key);
+      if (there == null) {
+        changes.add(new Change.AddFlow(flow));
+      } else if (!there.equals(flow)) {
+        changes.add(replacement(there, flow));
+      }
+    });
   }
 
   /** A change of actions alone keeps the flow and its counters. */

@@ -115,15 +115,14 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
     CompletableFuture<OpenFlowMessage> barrier = new CompletableFuture<>();
     send(new OpenFlowMessage.BarrierRequest(), new PendingRequest.Single("a barrier", barrier));
     var _ =
-        barrier.whenComplete(
-            (done, failure) -> {
-              xids.forEach(pending::remove);
-              if (failure == null) {
-                answer.complete(refusals);
-              } else {
-                answer.completeExceptionally(failure);
-              }
-            });
+        barrier.whenComplete((done, failure) -> {
+          xids.forEach(pending::remove);
+          if (failure == null) {
+            answer.complete(refusals);
+          } else {
+            answer.completeExceptionally(failure);
+          }
+        });
   }
 
   /**
@@ -145,23 +144,21 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
           }
           var _ =
               tell(List.of())
-                  .thenCompose(
-                      none -> {
-                        boolean goesOn = refusals.isEmpty() && !answer.isDone();
-                        List<OpenFlowMessage> next = goesOn ? then : orElse;
-                        return tell(next).thenApply(later -> shifted(later, first.size()));
-                      })
-                  .whenComplete(
-                      (later, failure) -> {
-                        xids.forEach(pending::remove);
-                        bundled -= first.size();
-                        if (failure == null) {
-                          refusals.addAll(later);
-                          answer.complete(refusals);
-                        } else {
-                          answer.completeExceptionally(failure);
-                        }
-                      });
+                  .thenCompose(none -> {
+                    boolean goesOn = refusals.isEmpty() && !answer.isDone();
+                    List<OpenFlowMessage> next = goesOn ? then : orElse;
+                    return tell(next).thenApply(later -> shifted(later, first.size()));
+                  })
+                  .whenComplete((later, failure) -> {
+                    xids.forEach(pending::remove);
+                    bundled -= first.size();
+                    if (failure == null) {
+                      refusals.addAll(later);
+                      answer.complete(refusals);
+                    } else {
+                      answer.completeExceptionally(failure);
+                    }
+                  });
         });
     return answer;
   }
@@ -181,18 +178,17 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
       return;
     }
     open.eventLoop()
-        .execute(
-            () -> {
-              OpenFlowException over = reason;
-              try {
-                if (over != null) {
-                  throw over;
-                }
-                task.run();
-              } catch (OpenFlowException e) {
-                answer.completeExceptionally(e);
-              }
-            });
+        .execute(() -> {
+          OpenFlowException over = reason;
+          try {
+            if (over != null) {
+              throw over;
+            }
+            task.run();
+          } catch (OpenFlowException e) {
+            answer.completeExceptionally(e);
+          }
+        });
   }
 
   /** Checked before sending, because only a barrier clears pending requests. */

@@ -102,14 +102,13 @@ public final class OpenFlowListener implements AutoCloseable {
     var _ =
         connection
             .greeted()
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    introduce(connection, owner, early);
-                  } else {
-                    socket.refused(channel, failure);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                introduce(connection, owner, early);
+              } else {
+                socket.refused(channel, failure);
+              }
+            });
     return Connector.handlers(connection, settings);
   }
 
@@ -119,24 +118,23 @@ public final class OpenFlowListener implements AutoCloseable {
       List<OpenFlowMessage> early) {
     var _ =
         Connector.introduction(with)
-            .whenComplete(
-                (features, failure) -> {
-                  if (failure != null) {
-                    with.close("the handshake failed: " + failure.getMessage());
-                    return;
-                  }
-                  Known known = known(features.datapathId());
-                  if (known == null) {
-                    with.close("closed");
-                    return;
-                  }
-                  owner.set(known);
-                  known.connector().begin(with, features);
-                  if (known.announced().compareAndSet(false, true)) {
-                    announcements.run(() -> arrivals.accept(known.known()));
-                  }
-                  early.forEach(message -> known.events().hear(message));
-                });
+            .whenComplete((features, failure) -> {
+              if (failure != null) {
+                with.close("the handshake failed: " + failure.getMessage());
+                return;
+              }
+              Known known = known(features.datapathId());
+              if (known == null) {
+                with.close("closed");
+                return;
+              }
+              owner.set(known);
+              known.connector().begin(with, features);
+              if (known.announced().compareAndSet(false, true)) {
+                announcements.run(() -> arrivals.accept(known.known()));
+              }
+              early.forEach(message -> known.events().hear(message));
+            });
   }
 
   private synchronized @Nullable Known known(long datapathId) {

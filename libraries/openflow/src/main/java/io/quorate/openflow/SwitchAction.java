@@ -39,14 +39,13 @@ public sealed interface SwitchAction {
 
   static List<SwitchAction> of(List<Action> actions) {
     return actions.stream()
-        .<SwitchAction>map(
-            each ->
-                switch (each) {
-                  case Action.Metered(long id) -> new Meter(id);
-                  case Action.Sample(int probability, long set, long domain, long point) ->
-                      new Sample(probability, set, domain, point);
-                  default -> new Plain(each);
-                })
+        .<SwitchAction>map(each ->
+            switch (each) {
+              case Action.Metered(long id) -> new Meter(id);
+              case Action.Sample(int probability, long set, long domain, long point) ->
+                  new Sample(probability, set, domain, point);
+              default -> new Plain(each);
+            })
         .toList();
   }
 }

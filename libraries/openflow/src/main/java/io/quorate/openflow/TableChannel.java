@@ -98,44 +98,41 @@ public final class TableChannel implements TableConnection {
 
   /** Becomes a slave, which gets no packet-ins and can do no harm. Gives the generation. */
   public CompletableFuture<Long> standBy() {
-    return call(
-        () -> {
-          long seen = bridge.generation().orElse(0);
-          while (!bridge.requestRole(ControllerRole.SLAVE, seen)) {
-            seen = bridge.generation().orElse(0);
-          }
-          return seen;
-        });
+    return call(() -> {
+      long seen = bridge.generation().orElse(0);
+      while (!bridge.requestRole(ControllerRole.SLAVE, seen)) {
+        seen = bridge.generation().orElse(0);
+      }
+      return seen;
+    });
   }
 
   public CompletableFuture<Boolean> becomeMaster(long granted) {
-    return call(
-        () -> {
-          generation = OptionalLong.of(granted);
-          return bridge.requestRole(ControllerRole.MASTER, granted);
-        });
+    return call(() -> {
+      generation = OptionalLong.of(granted);
+      return bridge.requestRole(ControllerRole.MASTER, granted);
+    });
   }
 
   @Override
   public CompletableFuture<Entries> read(Entries expected) {
-    return call(
-        () -> {
-          if (generation.isPresent() && bridge.generation().orElse(0) != generation.getAsLong()) {
-            throw new OpenFlowException("it has seen a later controller");
-          }
-          SwitchTables tables;
-          try (var _ = wasRead ? null : FIRST_READS.await()) {
-            hasLoss.set(false);
-            tables = bridge.readTables();
-          }
-          wasRead = true;
-          deleted.clear();
-          groups.clear();
-          meters.clear();
-          tables.groups().forEach(each -> groups.add(each.id()));
-          tables.meters().forEach(each -> meters.add(each.id()));
-          return entries(tables, expected);
-        });
+    return call(() -> {
+      if (generation.isPresent() && bridge.generation().orElse(0) != generation.getAsLong()) {
+        throw new OpenFlowException("it has seen a later controller");
+      }
+      SwitchTables tables;
+      try (var _ = wasRead ? null : FIRST_READS.await()) {
+        hasLoss.set(false);
+        tables = bridge.readTables();
+      }
+      wasRead = true;
+      deleted.clear();
+      groups.clear();
+      meters.clear();
+      tables.groups().forEach(each -> groups.add(each.id()));
+      tables.meters().forEach(each -> meters.add(each.id()));
+      return entries(tables, expected);
+    });
   }
 
   private Entries entries(SwitchTables tables, Entries expected) {
@@ -192,13 +189,12 @@ public final class TableChannel implements TableConnection {
 
   @Override
   public CompletableFuture<Void> apply(Update update) {
-    return inTurn(
-        () -> {
-          int flows = update.add().flows().size() + update.remove().flows().size();
-          try (var _ = flows < BULK_FLOWS_MIN ? null : UPDATES.await()) {
-            bridge.apply(changes(update), update.staleCookies());
-          }
-        });
+    return inTurn(() -> {
+      int flows = update.add().flows().size() + update.remove().flows().size();
+      try (var _ = flows < BULK_FLOWS_MIN ? null : UPDATES.await()) {
+        bridge.apply(changes(update), update.staleCookies());
+      }
+    });
   }
 
   private List<Change> changes(Update update) {
@@ -247,10 +243,9 @@ public final class TableChannel implements TableConnection {
     if (!isCongested()) {
       var out = new OpenFlowSwitch.FrameOut(inPort, SwitchAction.of(actions), Bytes.of(frame));
       var _ =
-          inTurn(
-              () -> {
-                var _ = bridge.packetsOut(List.of(out));
-              });
+          inTurn(() -> {
+            var _ = bridge.packetsOut(List.of(out));
+          });
     }
   }
 
@@ -275,10 +270,11 @@ public final class TableChannel implements TableConnection {
 
   /** Runs a task after the calls so far. */
   public CompletableFuture<Void> inTurn(Runnable task) {
-    return call(() -> {
-          task.run();
-          return true;
-        })
+    return call(
+            () -> {
+              task.run();
+              return true;
+            })
         .thenRun(() -> {});
   }
 

@@ -82,10 +82,8 @@ class CodecTest {
     List<Map<?, ?>> whole =
         Recordings.upstream("action-wire.jsonl").stream()
             .filter(one -> "actions".equals(one.get("kind")))
-            .filter(
-                one ->
-                    one.get("text") instanceof String text
-                        && !isCutShort(text, one.get("hex") + ""))
+            .filter(one ->
+                one.get("text") instanceof String text && !isCutShort(text, one.get("hex") + ""))
             .toList();
 
     assertThat(decode(whole)).isEqualTo(new Decoded(51, 44, 34));
@@ -229,10 +227,9 @@ class CodecTest {
           .isInstanceOf(InexpressibleException.class)
           .hasMessageContaining("1.0");
     }
-    assertThatThrownBy(
-            () ->
-                new NormalForm(V13)
-                    .of(SwitchFlow.of(FlowSyntax.flow("actions=run_code:1", Names.NONE))))
+    assertThatThrownBy(() ->
+            new NormalForm(V13)
+                .of(SwitchFlow.of(FlowSyntax.flow("actions=run_code:1", Names.NONE))))
         .hasMessageContaining("compile the flow first");
   }
 

@@ -61,10 +61,9 @@ final class SwitchConnectionTest extends OneBridge {
 
   @Test
   void onlyLoopbackIsListenedOnUnlessTold() {
-    assertThatThrownBy(
-            () ->
-                OpenFlowListener.listen(
-                    new InetSocketAddress("0.0.0.0", 0), SwitchSettings.usual(), any -> {}))
+    assertThatThrownBy(() ->
+            OpenFlowListener.listen(
+                new InetSocketAddress("0.0.0.0", 0), SwitchSettings.usual(), any -> {}))
         .hasMessageContaining("reachable from other machines");
   }
 

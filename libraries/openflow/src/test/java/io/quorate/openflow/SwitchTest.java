@@ -291,11 +291,10 @@ class SwitchTest extends OneBridge {
           .isInstanceOf(Change.ModifyFlow.class);
       assertThat(connected.flowStatistics())
           .singleElement()
-          .satisfies(
-              seen -> {
-                assertThat(seen.packets()).isEqualTo(3);
-                assertThat(seen.bytes()).isEqualTo(3L * frame.length);
-              });
+          .satisfies(seen -> {
+            assertThat(seen.packets()).isEqualTo(3);
+            assertThat(seen.bytes()).isEqualTo(3L * frame.length);
+          });
     }
   }
 

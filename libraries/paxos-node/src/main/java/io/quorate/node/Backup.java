@@ -66,21 +66,20 @@ public record Backup(
     byte[] sessions = BackupFormat.Header.encode(new ExecutedCommands());
     BackupFormat.Header header =
         new BackupFormat.Header(GroupName.of(group), 0, slot, timeMs, true, 0, sessions);
-    return unchecked(
-        () -> {
-          BackupWriter writer = new BackupWriter(out);
-          writer.begin(header);
-          Iterator<StreamingStateMachine.View> parts = MachineSnapshots.freeze(machine);
-          while (parts.hasNext()) {
-            StreamingStateMachine.View part = parts.next();
-            try (OutputStream state = writer.state()) {
-              part.writeTo(state);
-            } finally {
-              part.release();
-            }
-          }
-          return writer.finish();
-        });
+    return unchecked(() -> {
+      BackupWriter writer = new BackupWriter(out);
+      writer.begin(header);
+      Iterator<StreamingStateMachine.View> parts = MachineSnapshots.freeze(machine);
+      while (parts.hasNext()) {
+        StreamingStateMachine.View part = parts.next();
+        try (OutputStream state = writer.state()) {
+          part.writeTo(state);
+        } finally {
+          part.release();
+        }
+      }
+      return writer.finish();
+    });
   }
 
   /**

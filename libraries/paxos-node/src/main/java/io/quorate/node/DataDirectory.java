@@ -70,13 +70,9 @@ public final class DataDirectory {
 
   /** Asks the node that runs in the directory; empty if none does. Only its user and root may. */
   public Optional<List<RunningGroup>> status() {
-    return explained(
-        () ->
-            new OwnerSocket(path)
-                .call(
-                    OwnerSocket.STATUS,
-                    STATUS_SECONDS,
-                    in -> StatusCodec.decode(in.readAllBytes())));
+    return explained(() ->
+        new OwnerSocket(path)
+            .call(OwnerSocket.STATUS, STATUS_SECONDS, in -> StatusCodec.decode(in.readAllBytes())));
   }
 
   /** The names of the running node's groups, or else of those in the files; sorted. */
@@ -88,18 +84,17 @@ public final class DataDirectory {
 
   /** Reads and checks the log and the snapshot of each group, sorted by name. */
   public List<GroupOnDisk> inspect() {
-    return read(
-        (log, snapshots) -> {
-          List<GroupOnDisk> groups = new ArrayList<>();
-          for (String name : groupsIn(log)) {
-            try {
-              groups.add(new StoredMember(log, snapshots, GroupName.of(name)).inspect());
-            } catch (IOException | DamagedStateException | IllegalArgumentException e) {
-              groups.add(GroupOnDisk.unreadable(name, String.valueOf(e.getMessage())));
-            }
-          }
-          return groups;
-        });
+    return read((log, snapshots) -> {
+      List<GroupOnDisk> groups = new ArrayList<>();
+      for (String name : groupsIn(log)) {
+        try {
+          groups.add(new StoredMember(log, snapshots, GroupName.of(name)).inspect());
+        } catch (IOException | DamagedStateException | IllegalArgumentException e) {
+          groups.add(GroupOnDisk.unreadable(name, String.valueOf(e.getMessage())));
+        }
+      }
+      return groups;
+    });
   }
 
   /**
@@ -160,20 +155,19 @@ public final class DataDirectory {
    */
   public NewGroup recover(String group) {
     int node = node();
-    return explained(
-        () -> {
-          try (LockedDirectory directory = new LockedDirectory(path, node)) {
-            NewGroup recovered = recover(directory, group);
-            LOG.warn(
-                "group {} was recovered from node {} alone, as cluster {}: writes from slot {} on"
-                    + " are lost",
-                group,
-                node,
-                String.format(Locale.ROOT, "%08x", recovered.clusterId()),
-                recovered.source().slot());
-            return recovered;
-          }
-        });
+    return explained(() -> {
+      try (LockedDirectory directory = new LockedDirectory(path, node)) {
+        NewGroup recovered = recover(directory, group);
+        LOG.warn(
+            "group {} was recovered from node {} alone, as cluster {}: writes from slot {} on"
+                + " are lost",
+            group,
+            node,
+            String.format(Locale.ROOT, "%08x", recovered.clusterId()),
+            recovered.source().slot());
+        return recovered;
+      }
+    });
   }
 
   /**

@@ -157,11 +157,10 @@ public final class Node implements AutoCloseable, MeterBinder {
     GroupHost host = new GroupHost(group, Roster.requireFounders(founders));
     return engine
         .join(host)
-        .thenApply(
-            _ -> {
-              meters.add(host);
-              return new Group(engine, host);
-            });
+        .thenApply(_ -> {
+          meters.add(host);
+          return new Group(engine, host);
+        });
   }
 
   /**

@@ -144,9 +144,8 @@ final class OwnerServer {
             .findAny()
             .orElseThrow(() -> new IllegalStateException("the node has not joined that group"));
     return report(group)
-        .thenApply(
-            report ->
-                StatusCodec.encode(List.of(new RunningGroup(wanted, group.status(), report))));
+        .thenApply(report ->
+            StatusCodec.encode(List.of(new RunningGroup(wanted, group.status(), report))));
   }
 
   private static CompletableFuture<Optional<GroupReport>> report(Group group) {

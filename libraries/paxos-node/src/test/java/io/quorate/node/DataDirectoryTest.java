@@ -182,15 +182,13 @@ final class DataDirectoryTest {
 
     Group group = nodes.start(config);
     group.propose(Journal.bytes("a")).get();
-    LoopbackCluster.await(
-        () ->
-            directory
-                .status()
-                .orElseThrow()
-                .equals(
-                    List.of(
-                        new RunningGroup(
-                            GROUP, group.status(), Optional.of(group.report().join())))));
+    LoopbackCluster.await(() ->
+        directory
+            .status()
+            .orElseThrow()
+            .equals(
+                List.of(
+                    new RunningGroup(GROUP, group.status(), Optional.of(group.report().join())))));
     Path file = folder.resolve("j.backup");
     Backup backup = directory.backup(GROUP, file);
     Journal journal = new Journal();

@@ -107,14 +107,13 @@ final class NodeCrashTest {
 
   private static void start(List<MapProcess> stopped, String verb, int argument) {
     stopped.stream()
-        .map(
-            node ->
-                CompletableFuture.runAsync(
-                    () -> {
-                      node.order(verb, argument);
-                      node.setServing(true);
-                    },
-                    Thread::startVirtualThread))
+        .map(node ->
+            CompletableFuture.runAsync(
+                () -> {
+                  node.order(verb, argument);
+                  node.setServing(true);
+                },
+                Thread::startVirtualThread))
         .toList()
         .forEach(CompletableFuture::join);
   }

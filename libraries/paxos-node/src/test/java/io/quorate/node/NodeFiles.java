@@ -32,7 +32,8 @@ final class NodeFiles {
           election-timeout: 250ms
           %s
           peers:
-          %s"""
+          %s\
+          """
               .formatted(ids[i], ports[i], ids[i], setting, peers);
       files.add(Files.writeString(folder.resolve(ids[i] + ".yaml"), yaml));
     }

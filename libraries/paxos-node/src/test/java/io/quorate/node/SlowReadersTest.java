@@ -26,12 +26,11 @@ final class SlowReadersTest {
     @Override
     public Optional<Supplier<byte[]>> freezeQuery(byte[] question) {
       byte[] frozen = query(question);
-      return Optional.of(
-          () -> {
-            querying.complete(null);
-            released.join();
-            return frozen;
-          });
+      return Optional.of(() -> {
+        querying.complete(null);
+        released.join();
+        return frozen;
+      });
     }
   }
 
@@ -41,11 +40,10 @@ final class SlowReadersTest {
       Group group = node.join("stock", new SlowViews());
       List<Long> told = new CopyOnWriteArrayList<>();
       var _ =
-          group.onApplied(
-              slot -> {
-                told.add(slot);
-                released.join();
-              });
+          group.onApplied(slot -> {
+            told.add(slot);
+            released.join();
+          });
       LoopbackCluster.await(() -> !told.isEmpty());
       group.propose(bytes("before")).get();
       CompletableFuture<byte[]> large = group.read(bytes(""));

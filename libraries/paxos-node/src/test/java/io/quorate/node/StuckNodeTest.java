@@ -93,10 +93,9 @@ final class StuckNodeTest {
     } finally {
       result.complete(new byte[0]);
     }
-    LoopbackCluster.await(
-        () ->
-            Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(each -> each.getName().startsWith("quorate-trunk-1-")));
+    LoopbackCluster.await(() ->
+        Thread.getAllStackTraces().keySet().stream()
+            .noneMatch(each -> each.getName().startsWith("quorate-trunk-1-")));
   }
 
   @Test

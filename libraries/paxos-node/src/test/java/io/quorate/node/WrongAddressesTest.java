@@ -68,14 +68,12 @@ final class WrongAddressesTest {
     ours.getFirst().node().bindTo(meters);
     ours.getLast().node().close();
     start("theirs", 2, ours.getFirst());
-    await(
-        () ->
-            meters.get("quorate.connections.refused").functionCounters().stream()
-                .filter(
-                    each ->
-                        String.valueOf(each.getId().getTag("reason"))
-                            .matches("wrong.cluster|refused.by.peer"))
-                .anyMatch(each -> each.count() > 0));
+    await(() ->
+        meters.get("quorate.connections.refused").functionCounters().stream()
+            .filter(each ->
+                String.valueOf(each.getId().getTag("reason"))
+                    .matches("wrong.cluster|refused.by.peer"))
+            .anyMatch(each -> each.count() > 0));
     assertThat(read(start("ours", 2, ours.getFirst()))).isEqualTo("ours");
   }
 

@@ -162,9 +162,8 @@ public final class Bench implements HostOutput {
   public Request logsJoined(String... clients) {
     List<JoinedDatagrams.Part> parts =
         Stream.of(clients)
-            .map(
-                name ->
-                    new JoinedDatagrams.Part(site.fabric.host(name).ipv4(), 4_000, bytes("put")))
+            .map(name ->
+                new JoinedDatagrams.Part(site.fabric.host(name).ipv4(), 4_000, bytes("put")))
             .toList();
     byte[] joined = new JoinedDatagrams(1, 7_000, parts).encode();
     return logs(site.frameToService(client.ipv4(), 4_000, Segment.PORT, joined));

@@ -293,14 +293,13 @@ final class Rack {
   void offer(int port, String request) {
     byte[] frame = frameOfClient(port, request);
     Node edge = node(client.attachedTo());
-    edge.act(
-        hosts -> {
-          if (hosts.gathers(frame)) {
-            hosts.gather(frame);
-          } else {
-            edge.order(frame);
-          }
-        });
+    edge.act(hosts -> {
+      if (hosts.gathers(frame)) {
+        hosts.gather(frame);
+      } else {
+        edge.order(frame);
+      }
+    });
   }
 
   void order(byte[] value) {

@@ -182,15 +182,14 @@ final class Server {
       startNs = decoded.timeNs();
     }
     return steps.receive(step).stream()
-        .map(
-            each ->
-                new StepReport(
-                    each.state(),
-                    each.index(),
-                    each.signs() | signs,
-                    each.number(),
-                    each.timerNs(),
-                    each.datagram()))
+        .map(each ->
+            new StepReport(
+                each.state(),
+                each.index(),
+                each.signs() | signs,
+                each.number(),
+                each.timerNs(),
+                each.datagram()))
         .map(each -> Rack.text(each.encode()))
         .toList();
   }

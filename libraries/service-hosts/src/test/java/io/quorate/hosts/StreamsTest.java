@@ -117,14 +117,13 @@ final class StreamsTest {
   @Test
   void aFatalRequestCostsOnlyItsOwnConnection() {
     rack.started();
-    HOSTS.forEach(
-        host ->
-            rack.server(host).endsAt =
-                text ->
-                    text.contains("bad")
-                        && Bundle.split(Rack.bytes(text)).stream()
-                            .map(Step::decode)
-                            .anyMatch(step -> step != null && isFirstBad(step)));
+    HOSTS.forEach(host ->
+        rack.server(host).endsAt =
+            text ->
+                text.contains("bad")
+                    && Bundle.split(Rack.bytes(text)).stream()
+                        .map(Step::decode)
+                        .anyMatch(step -> step != null && isFirstBad(step)));
     Client other = new Client();
     assertThat(other.ask("add", 10)).isEqualTo("1/1");
 

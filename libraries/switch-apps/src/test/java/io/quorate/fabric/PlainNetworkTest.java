@@ -90,19 +90,19 @@ final class PlainNetworkTest {
       delimiter = '|',
       textBlock =
           """
-      10.0.2.1,    | 10.0.2.129,             | 5  | outside the host's subnet
-      10.0.2.1,    | 10.0.2.8,               | 5  | is the host itself
-      10.0.2.8/25  | 10.0.2.255              | 5  | is a network or broadcast address
-      [tcp/80]     | 80                      | 5  | not a protocol and a port
-      [tcp/80]     | tcp/65536               | 5  | there is no port 65536
-      [tcp/80]     | udp/80                  | 12 | web does not listen on tcp/80
-      dhcp         | dhcp, gateway: 10.0.0.1 | 6  | without a fixed address
-      host: web    | client: web             | 5  | needs a Paxos group
-      to: web      | to: wep                 | 11 | did you mean "web"
-      to: web      | to: b                   | 11 | tests nothing
-      controller   | service                 | 3  | needs a Paxos group
-      on: S2       | on: [S1, S2, S1]        | 6  | a host has one link, or two
-      """)
+          10.0.2.1,    | 10.0.2.129,             | 5  | outside the host's subnet
+          10.0.2.1,    | 10.0.2.8,               | 5  | is the host itself
+          10.0.2.8/25  | 10.0.2.255              | 5  | is a network or broadcast address
+          [tcp/80]     | 80                      | 5  | not a protocol and a port
+          [tcp/80]     | tcp/65536               | 5  | there is no port 65536
+          [tcp/80]     | udp/80                  | 12 | web does not listen on tcp/80
+          dhcp         | dhcp, gateway: 10.0.0.1 | 6  | without a fixed address
+          host: web    | client: web             | 5  | needs a Paxos group
+          to: web      | to: wep                 | 11 | did you mean "web"
+          to: web      | to: b                   | 11 | tests nothing
+          controller   | service                 | 3  | needs a Paxos group
+          on: S2       | on: [S1, S2, S1]        | 6  | a host has one link, or two
+          """)
   void aMistakeIsReportedWithItsLine(String right, String wrong, int line, String message) {
     assertThatThrownBy(() -> parse(OFFICE.replace(right, wrong)))
         .isInstanceOf(BadFile.class)

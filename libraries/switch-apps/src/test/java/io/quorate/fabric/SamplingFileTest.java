@@ -64,21 +64,17 @@ final class SamplingFileTest {
 
   @Test
   void appsBesidePaxosAndTheSamplersTablesAreRefused() {
-    assertThatThrownBy(
-            () ->
-                new FlowBook(
-                    TestFabrics.parse(
-                        TestFabrics.text("campus").replace("table: 20", "table: 240"),
-                        "sampling: {}")))
+    assertThatThrownBy(() ->
+            new FlowBook(
+                TestFabrics.parse(
+                    TestFabrics.text("campus").replace("table: 20", "table: 240"), "sampling: {}")))
         .isInstanceOf(BadFile.class)
         .hasMessageContaining(
             "\"L3\" has table 240, but tables 238 and above are reserved for sampling");
 
-    assertThatThrownBy(
-            () ->
-                new FlowBook(
-                    TestFabrics.withFlows(
-                        "wan-three-sampled", "add-flow S1 table=240,actions=drop")))
+    assertThatThrownBy(() ->
+            new FlowBook(
+                TestFabrics.withFlows("wan-three-sampled", "add-flow S1 table=240,actions=drop")))
         .hasMessageContaining("tables 238 and above");
   }
 }

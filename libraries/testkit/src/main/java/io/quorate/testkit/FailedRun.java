@@ -59,7 +59,8 @@ final class FailedRun {
         %s still fails as in %s:
           %s
         %s
-        Delete that directory to try other seeds."""
+        Delete that directory to try other seeds.\
+        """
             .formatted(trial.name, place, problem(result), story(place)));
   }
 
@@ -77,7 +78,8 @@ final class FailedRun {
         """
         %s on %s failed with seed %s:
           %s
-        Run it alone with -D%s=%s; it is saved in %s."""
+        Run it alone with -D%s=%s; it is saved in %s.\
+        """
             .formatted(
                 trial.name,
                 scenario.fabric().name(),
@@ -114,7 +116,8 @@ final class FailedRun {
         %s
         Shrunk to %s
         saved in %s.%s
-        %s"""
+        %s\
+        """
             .formatted(
                 original,
                 describe(shrunk),

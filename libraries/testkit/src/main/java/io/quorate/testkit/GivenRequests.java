@@ -37,12 +37,11 @@ final class GivenRequests {
     long gapNs = (scenario.durationNs() - firstNs) / requests.size();
     List<ListedRequest> listed =
         IntStream.range(0, requests.size())
-            .mapToObj(
-                i ->
-                    new ListedRequest(
-                        clients.get(i % clients.size()),
-                        firstNs + i * gapNs,
-                        text.apply(requests.get(i))))
+            .mapToObj(i ->
+                new ListedRequest(
+                    clients.get(i % clients.size()),
+                    firstNs + i * gapNs,
+                    text.apply(requests.get(i))))
             .toList();
     return sized.with(sized.workload().listing(listed));
   }

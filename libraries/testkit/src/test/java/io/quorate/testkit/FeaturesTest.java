@@ -168,12 +168,11 @@ class FeaturesTest {
   @Test
   void someReadMustBeAnsweredAfterHealing() throws IOException {
     Trial trial =
-        trial(
-            () ->
-                new Primary(Feature.values()) {
-                  @Override
-                  public void read(long read) {}
-                });
+        trial(() ->
+            new Primary(Feature.values()) {
+              @Override
+              public void read(long read) {}
+            });
 
     assertThatThrownBy(trial::check).hasMessageContaining("after healing: any read");
   }
@@ -182,12 +181,11 @@ class FeaturesTest {
   @Test
   void theWantedVotersMustBeDecidedAfterHealing() throws IOException {
     Trial trial =
-        trial(
-            () ->
-                new Primary(Feature.values()) {
-                  @Override
-                  public void change(Set<Integer> voters) {}
-                });
+        trial(() ->
+            new Primary(Feature.values()) {
+              @Override
+              public void change(Set<Integer> voters) {}
+            });
 
     assertThatThrownBy(trial::check).hasMessageContaining("reconfigure to the voters S1 S3 S4");
   }

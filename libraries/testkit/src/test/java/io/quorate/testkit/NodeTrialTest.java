@@ -406,10 +406,10 @@ class NodeTrialTest {
     Path file =
         faults(
             """
-    - {at: 1ms, hand-over: {to: S3}}
-    - {at: 300ms, crash: leader, for: 600ms}
-    - {at: 300ms, reboot: leader}
-    """);
+            - {at: 1ms, hand-over: {to: S3}}
+            - {at: 300ms, crash: leader, for: 600ms}
+            - {at: 300ms, reboot: leader}
+            """);
     OwnMachine stock =
         new OwnMachine(Stock::new, _ -> new byte[] {'1'}, null, null, false, _ -> {});
     Scenario scenario = new NodeScenarios(stock, 3, 100_000_000).following(file).apply(1);

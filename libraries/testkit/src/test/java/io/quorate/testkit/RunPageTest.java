@@ -183,7 +183,8 @@ final class RunPageTest {
             labels.set([this.canvas.ariaLabel, text, x, y].join(), { on: this.canvas, text, box });
             draw.call(this, text, x, y);
           };
-        })()""");
+        })()\
+        """);
     page.press("d");
     page.press("d");
     assertThat(Integer.parseInt(page.evaluate("labels.size"))).isGreaterThan(30);
@@ -192,7 +193,8 @@ final class RunPageTest {
         d3.cross(labels.values(), labels.values())
           .filter(([a, b]) => a !== b && a.on === b.on
             && [0, 1].every((i) => a.box[i] < b.box[i + 2] && b.box[i] < a.box[i + 2]))
-          .map(([a, b]) => a.text + ' over ' + b.text).join('; ')""");
+          .map(([a, b]) => a.text + ' over ' + b.text).join('; ')\
+        """);
   }
 
   @Test

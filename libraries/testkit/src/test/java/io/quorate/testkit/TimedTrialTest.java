@@ -87,16 +87,15 @@ class TimedTrialTest {
   void copiesThatSetDifferentTimersAreNamed() {
     AtomicInteger copies = new AtomicInteger();
     Trial trial =
-        trial(
-            () ->
-                new Metronome() {
-                  private final int delayMs = 1_000 + copies.incrementAndGet();
+        trial(() ->
+            new Metronome() {
+              private final int delayMs = 1_000 + copies.incrementAndGet();
 
-                  @Override
-                  public void wake() {
-                    context.wakeAt(context.nowMs() + delayMs);
-                  }
-                });
+              @Override
+              public void wake() {
+                context.wakeAt(context.nowMs() + delayMs);
+              }
+            });
 
     assertThatThrownBy(trial::check).hasMessageContainingAll("with a timer at", "another copy");
   }

@@ -94,7 +94,8 @@ final class TrialNamesTest {
         runs.resolve("trial.json"),
         """
         {"format":1,"trial":{"name":"A.b","subject":"C on wan-three, random faults","seed":-4,
-         "test":{"type":"p.A","method":"b","selector":"p.A#b","obstacle":""}}}""");
+         "test":{"type":"p.A","method":"b","selector":"p.A#b","obstacle":""}}}\
+        """);
     TrialOrigin origin = Objects.requireNonNull(TrialOrigin.of(runs));
 
     assertThatThrownBy(() -> TestCall.application(origin, getClass().getClassLoader()))

@@ -168,11 +168,10 @@ class TrialTest {
 
     assertThatThrownBy(
             quick(
-                    Trial.service(
-                        () -> {
-                          int number = made.getAndIncrement();
-                          return request -> request + " by " + (number % 2);
-                        }))
+                    Trial.service(() -> {
+                      int number = made.getAndIncrement();
+                      return request -> request + " by " + (number % 2);
+                    }))
                 ::check)
         .isInstanceOf(AssertionError.class);
   }

@@ -70,9 +70,8 @@ final class Endpoints {
 
   List<EndpointStats> stats() {
     List<EndpointStats> stats = new ArrayList<>();
-    bindings.forEach(
-        (id, binding) ->
-            stats.add(new EndpointStats(id, binding.autobound(), binding.messages().get())));
+    bindings.forEach((id, binding) ->
+        stats.add(new EndpointStats(id, binding.autobound(), binding.messages().get())));
     stats.sort(Comparator.comparingInt(EndpointStats::id));
     return List.copyOf(stats);
   }

@@ -158,12 +158,11 @@ final class Outbound {
     closed = true;
     trunk
         .threads()
-        .execute(
-            () -> {
-              if (channel.isOpen()) {
-                channel.pipeline().fireExceptionCaught(failure);
-              }
-            });
+        .execute(() -> {
+          if (channel.isOpen()) {
+            channel.pipeline().fireExceptionCaught(failure);
+          }
+        });
   }
 
   private void announceWritable() {

@@ -132,24 +132,22 @@ final class TrunkSockets {
     Connection connection = attach(channel, address, true, owner);
     trunk
         .threads()
-        .execute(
-            () -> {
-              var _ =
-                  channel
-                      .connect(address)
-                      .addListener(
-                          result -> {
-                            if (result.isSuccess()) {
-                              connection.greet(peer);
-                            } else {
-                              connection.close(
-                                  "cannot connect to "
-                                      + Address.of(address)
-                                      + ": "
-                                      + reason(result.cause()));
-                            }
-                          });
-            });
+        .execute(() -> {
+          var _ =
+              channel
+                  .connect(address)
+                  .addListener(result -> {
+                    if (result.isSuccess()) {
+                      connection.greet(peer);
+                    } else {
+                      connection.close(
+                          "cannot connect to "
+                              + Address.of(address)
+                              + ": "
+                              + reason(result.cause()));
+                    }
+                  });
+        });
     return connection;
   }
 
@@ -178,11 +176,10 @@ final class TrunkSockets {
     var _ =
         channel
             .closeFuture()
-            .addListener(
-                _ -> {
-                  open.remove(connection);
-                  shutDownIfDone();
-                });
+            .addListener(_ -> {
+              open.remove(connection);
+              shutDownIfDone();
+            });
     return connection;
   }
 

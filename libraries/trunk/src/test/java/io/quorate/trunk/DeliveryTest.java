@@ -45,14 +45,13 @@ final class DeliveryTest {
 
   static Stream<Arguments> combinations() {
     return IntStream.range(0, 32)
-        .mapToObj(
-            bits ->
-                new PeerOptions(
-                    (bits & 1) != 0,
-                    (bits & 2) != 0,
-                    (bits & 4) != 0,
-                    (bits & 8) != 0,
-                    (bits & 16) != 0))
+        .mapToObj(bits ->
+            new PeerOptions(
+                (bits & 1) != 0,
+                (bits & 2) != 0,
+                (bits & 4) != 0,
+                (bits & 8) != 0,
+                (bits & 16) != 0))
         .flatMap(options -> Stream.of(Arguments.of(options, 64), Arguments.of(options, BLOCK)));
   }
 
@@ -77,10 +76,9 @@ final class DeliveryTest {
   private static void assertCarries(End from, End to, PeerOptions options, int length) {
     int count = 6;
     int endpoint = options.autobind() ? 99 : INBOX;
-    from.onLoop(
-        () ->
-            IntStream.range(0, count)
-                .forEach(i -> from.trunk.send(to.trunk.id(), i, endpoint, payload(i, length))));
+    from.onLoop(() ->
+        IntStream.range(0, count)
+            .forEach(i -> from.trunk.send(to.trunk.id(), i, endpoint, payload(i, length))));
 
     for (int i = 0; i < count; i++) {
       Received received = to.take();
@@ -108,15 +106,11 @@ final class DeliveryTest {
   @Test
   void aMessageThatMustGoAloneEndsTheBatchAndKeepsItsPlace() {
     connect(a, b);
-    a.onLoop(
-        () ->
-            IntStream.range(0, 5)
-                .forEach(
-                    i ->
-                        a.trunk.send(
-                            2,
-                            TrunkEnvelope.of(i, INBOX).withAlone(i == 2),
-                            ByteBuffer.allocate(0))));
+    a.onLoop(() ->
+        IntStream.range(0, 5)
+            .forEach(i ->
+                a.trunk.send(
+                    2, TrunkEnvelope.of(i, INBOX).withAlone(i == 2), ByteBuffer.allocate(0))));
 
     assertThat(Stream.generate(b::take).limit(5).map(each -> each.envelope().source()))
         .containsExactly(0, 1, 2, 3, 4);
@@ -127,11 +121,10 @@ final class DeliveryTest {
   void aSingleMessageIsWrittenBeforeTheNextTaskRuns() {
     connect(a, b);
     CompletableFuture<Long> written = new CompletableFuture<>();
-    a.onLoop(
-        () -> {
-          a.trunk.send(2, 0, INBOX, new byte[1]);
-          a.trunk.executor().execute(() -> written.complete(a.peer(2).sent().messages()));
-        });
+    a.onLoop(() -> {
+      a.trunk.send(2, 0, INBOX, new byte[1]);
+      a.trunk.executor().execute(() -> written.complete(a.peer(2).sent().messages()));
+    });
 
     assertThat(written.join()).isEqualTo(1);
   }
@@ -139,12 +132,11 @@ final class DeliveryTest {
   @Test
   void flushWritesWhileTheTaskStillRuns() {
     connect(a, b, PeerOptions.DEFAULT.withBatch(false));
-    a.onLoop(
-        () -> {
-          IntStream.range(0, 100).forEach(i -> a.trunk.send(2, i, INBOX, new byte[1]));
-          a.trunk.flush();
-          waitUntil(() -> b.inbox.size() == 100);
-        });
+    a.onLoop(() -> {
+      IntStream.range(0, 100).forEach(i -> a.trunk.send(2, i, INBOX, new byte[1]));
+      a.trunk.flush();
+      waitUntil(() -> b.inbox.size() == 100);
+    });
   }
 
   @Test
@@ -241,21 +233,16 @@ final class DeliveryTest {
     int count = 3_000;
     int[] next = new int[3];
     IntStream.range(0, next.length)
-        .forEach(
-            source ->
-                Thread.ofPlatform()
-                    .daemon()
-                    .start(
-                        () -> {
-                          for (int i = 0; i < count; i++) {
-                            byte[] payload =
-                                ByteBuffer.allocate(i % 97 == 0 ? 20_000 : 4 + i % 300)
-                                    .putInt(i)
-                                    .array();
-                            waitUntil(
-                                () -> c.trunk.send(2, source, INBOX, payload) == SendResult.QUEUED);
-                          }
-                        }));
+        .forEach(source ->
+            Thread.ofPlatform()
+                .daemon()
+                .start(() -> {
+                  for (int i = 0; i < count; i++) {
+                    byte[] payload =
+                        ByteBuffer.allocate(i % 97 == 0 ? 20_000 : 4 + i % 300).putInt(i).array();
+                    waitUntil(() -> c.trunk.send(2, source, INBOX, payload) == SendResult.QUEUED);
+                  }
+                }));
 
     List<Arguments> options = combinations().toList();
     for (int i = 0; i < next.length * count; i++) {
@@ -279,13 +266,12 @@ final class DeliveryTest {
     byte[] block = new byte[BLOCK];
     AtomicInteger queued = new AtomicInteger();
     try {
-      a.onLoop(
-          () -> {
-            while (a.trunk.send(3, 0, INBOX, block) == SendResult.QUEUED) {
-              queued.incrementAndGet();
-              a.trunk.flush();
-            }
-          });
+      a.onLoop(() -> {
+        while (a.trunk.send(3, 0, INBOX, block) == SendResult.QUEUED) {
+          queued.incrementAndGet();
+          a.trunk.flush();
+        }
+      });
       assertThat(a.peer(3).queuedBytes()).isBetween(PATIENT.highWaterBytes(), PATIENT.queueBytes());
       assertThat(a.peer(3).dropped()).isEqualTo(1);
       assertThat(a.trunk.isWritable(3)).isFalse();
@@ -301,11 +287,10 @@ final class DeliveryTest {
   @Test
   void closeWritesWhatIsQueued() {
     connect(a, b, PeerOptions.DEFAULT.withBatch(false));
-    a.onLoop(
-        () -> {
-          IntStream.range(0, 200).forEach(i -> a.trunk.send(2, i, INBOX, new byte[10]));
-          a.trunk.close();
-        });
+    a.onLoop(() -> {
+      IntStream.range(0, 200).forEach(i -> a.trunk.send(2, i, INBOX, new byte[10]));
+      a.trunk.close();
+    });
 
     waitUntil(() -> b.events.contains("down 1: trunk 1 was closed"));
     assertThat(b.inbox).hasSize(200);

@@ -48,10 +48,9 @@ final class PeersTest {
     start.release(ends.size());
 
     // A clock sample needs a heartbeat, so both ends have chosen this connection.
-    waitUntil(
-        () ->
-            pairs.stream()
-                .allMatch(pair -> pair.getFirst().peer(pair.getLast().trunk.id()).clock() != null));
+    waitUntil(() ->
+        pairs.stream()
+            .allMatch(pair -> pair.getFirst().peer(pair.getLast().trunk.id()).clock() != null));
     pairs.forEach(pair -> pair.getFirst().assertReaches(pair.getLast()));
     assertThat(ends).allSatisfy(end -> assertThat(end.warnings).isEmpty());
   }
@@ -91,13 +90,12 @@ final class PeersTest {
     End a =
         trunks.open(
             Trunk.builder(config(1))
-                .resolver(
-                    host -> {
-                      if (lookups.incrementAndGet() < 3) {
-                        throw new UnknownHostException(host);
-                      }
-                      return List.of(InetAddress.getLoopbackAddress());
-                    }));
+                .resolver(host -> {
+                  if (lookups.incrementAndGet() < 3) {
+                    throw new UnknownHostException(host);
+                  }
+                  return List.of(InetAddress.getLoopbackAddress());
+                }));
     TrunkConfig fixed =
         TrunkConfig.of(2, Address.parse(ReservedPorts.takeAddress())).withLimits(PATIENT);
     End b = trunks.open(fixed);
@@ -219,11 +217,10 @@ final class PeersTest {
               .withPeer(PeerConfig.of(3, new Address("slow.test", 1)));
       try (Trunk trunk =
           Trunk.builder(config)
-              .resolver(
-                  _ -> {
-                    waitUntil(Thread::interrupted);
-                    return List.of();
-                  })
+              .resolver(_ -> {
+                waitUntil(Thread::interrupted);
+                return List.of();
+              })
               .build()) {
         if (i % 3 > 0) {
           trunk.start();

@@ -67,12 +67,9 @@ final class RealSwitch implements SwitchListener, TableConnection {
     if (!channel.isCongested() && hasPort(in.inPort())) {
       packetIns.incrementAndGet();
       byte[] frame = in.frame().toArray();
-      tell(
-          () ->
-              owner.handle(
-                  (apps, nowNs) ->
-                      apps.packetIn(
-                          of.name(), in.inPort(), in.tunnel(), in.table(), frame, nowNs)));
+      tell(() ->
+          owner.handle((apps, nowNs) ->
+              apps.packetIn(of.name(), in.inPort(), in.tunnel(), in.table(), frame, nowNs)));
     }
   }
 
@@ -121,15 +118,14 @@ final class RealSwitch implements SwitchListener, TableConnection {
     Queue<String> refusals = owner.refusals;
     return channel
         .apply(update)
-        .whenComplete(
-            (_, failure) -> {
-              String refusal = failure == null ? "" : refusal(failure.getCause());
-              error = refusal.equals(lastRefusal) ? refusal : "";
-              lastRefusal = refusal;
-              if (refusals != null && !refusal.isEmpty()) {
-                refusals.add(of.name() + ": " + refusal);
-              }
-            });
+        .whenComplete((_, failure) -> {
+          String refusal = failure == null ? "" : refusal(failure.getCause());
+          error = refusal.equals(lastRefusal) ? refusal : "";
+          lastRefusal = refusal;
+          if (refusals != null && !refusal.isEmpty()) {
+            refusals.add(of.name() + ": " + refusal);
+          }
+        });
   }
 
   private static String refusal(@Nullable Throwable cause) {

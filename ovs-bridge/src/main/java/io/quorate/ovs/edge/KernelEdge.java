@@ -46,18 +46,17 @@ public final class KernelEdge implements AutoCloseable {
       return null;
     }
     List<Service> services = fabric.perService().stream().map(Fabric::service).toList();
-    return TunDevice.inNewNamespace(
-        kernel -> {
-          List<Integer> addresses = services.stream().map(Service::ipv4).toList();
-          EdgeNetwork.setUp(site, switchName, addresses, clients);
-          List<Listener> listeners = new ArrayList<>();
-          for (int index = 0; index < services.size(); index++) {
-            if (services.get(index).delivery() == Service.Delivery.PACKETS) {
-              listeners.add(new Listener(index, services.get(index)));
-            }
-          }
-          return new KernelEdge(kernel, clients, listeners);
-        });
+    return TunDevice.inNewNamespace(kernel -> {
+      List<Integer> addresses = services.stream().map(Service::ipv4).toList();
+      EdgeNetwork.setUp(site, switchName, addresses, clients);
+      List<Listener> listeners = new ArrayList<>();
+      for (int index = 0; index < services.size(); index++) {
+        if (services.get(index).delivery() == Service.Delivery.PACKETS) {
+          listeners.add(new Listener(index, services.get(index)));
+        }
+      }
+      return new KernelEdge(kernel, clients, listeners);
+    });
   }
 
   /** Gives a service's new connections to this instance, and resets those of an earlier one. */

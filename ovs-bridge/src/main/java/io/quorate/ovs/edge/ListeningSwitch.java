@@ -43,12 +43,11 @@ public final class ListeningSwitch {
             .findFirst();
     String chosen =
         (part.isWhole() ? firstEdge(fabric) : member)
-            .orElseThrow(
-                () ->
-                    BadFile.whole(
-                        "--listen",
-                        "this machine runs no member of the group",
-                        "give the option to the members' machines"));
+            .orElseThrow(() ->
+                BadFile.whole(
+                    "--listen",
+                    "this machine runs no member of the group",
+                    "give the option to the members' machines"));
     int address = OutsideClients.address(fabric, chosen);
     if (fabric.service().ipv4() == address
         || fabric.hosts().stream().anyMatch(each -> each.ipv4() == address)) {

@@ -54,10 +54,9 @@ final class PeerPorts {
         .filter(port -> registers.get(registerOf(port)) != 0)
         .mapToObj(port -> new Lease(port, storedUseNs(port, nowNs)))
         .sorted(Comparator.comparingLong(Lease::usedNs))
-        .forEach(
-            each -> {
-              var _ = peerAt(each.port(), each.usedNs());
-            });
+        .forEach(each -> {
+          var _ = peerAt(each.port(), each.usedNs());
+        });
   }
 
   /**

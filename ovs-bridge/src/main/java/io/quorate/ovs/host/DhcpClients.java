@@ -24,12 +24,12 @@ public final class DhcpClients {
   private static final String FLUSH = "ip -4 address flush dev \"$interface\"\n";
   private static final String CONFIGURE =
       """
-    ip address replace "$ip/${mask:-32}" dev "$interface"
-    [ -z "$router" ] || ip route replace default via "${router%% *}"
-    [ -z "$mtu" ] || ip link set "$interface" mtu "$mtu"
-    set -- $staticroutes
-    while [ $# -gt 1 ]; do ip route replace "$1" via "$2"; shift 2; done
-    """;
+      ip address replace "$ip/${mask:-32}" dev "$interface"
+      [ -z "$router" ] || ip route replace default via "${router%% *}"
+      [ -z "$mtu" ] || ip link set "$interface" mtu "$mtu"
+      set -- $staticroutes
+      while [ $# -gt 1 ]; do ip route replace "$1" via "$2"; shift 2; done
+      """;
 
   /** By udhcpc's event. They replace its default script, which rewrites /etc/resolv.conf. */
   private static final Map<String, String> SCRIPTS =

@@ -45,9 +45,8 @@ public final class Listeners implements AutoCloseable {
       return List.of(new InetSocketAddress(port.number()));
     }
     return Stream.concat(Stream.of(host.ipv4()), host.aliases().stream())
-        .map(
-            ip ->
-                new InetSocketAddress(InetAddress.ofLiteral(Ipv4Address.format(ip)), port.number()))
+        .map(ip ->
+            new InetSocketAddress(InetAddress.ofLiteral(Ipv4Address.format(ip)), port.number()))
         .toList();
   }
 

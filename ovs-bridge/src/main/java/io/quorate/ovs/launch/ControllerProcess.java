@@ -38,10 +38,9 @@ public final class ControllerProcess {
   /** False if the pipeline has only the tables of Paxos, which switch processes maintain. */
   public static boolean isNeeded(Fabric fabric) {
     return fabric.apps().apps().stream()
-        .anyMatch(
-            app ->
-                PipelineDesign.ofPaxos().apps().stream()
-                    .noneMatch(own -> own.kind().equals(app.kind())));
+        .anyMatch(app ->
+            PipelineDesign.ofPaxos().apps().stream()
+                .noneMatch(own -> own.kind().equals(app.kind())));
   }
 
   static Path socket(Path runDirectory) {

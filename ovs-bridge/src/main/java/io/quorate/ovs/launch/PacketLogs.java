@@ -91,9 +91,8 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
   public Optional<String> restarting() {
     return members.entrySet().stream()
         .max(Comparator.comparingLong(each -> each.getValue().nextSlot()))
-        .filter(
-            each ->
-                Stream.ofNullable(each.getValue().packetLog()).anyMatch(LogStatus::isRestarting))
+        .filter(each ->
+            Stream.ofNullable(each.getValue().packetLog()).anyMatch(LogStatus::isRestarting))
         .map(Map.Entry::getKey);
   }
 
@@ -114,10 +113,9 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
   public List<String> lostMembers() {
     return members.entrySet().stream()
         .filter(each -> each.getValue().lacksLog())
-        .map(
-            each ->
-                each.getKey()
-                    + " has lost its log, and does not vote; `quorate live replace` brings it back")
+        .map(each ->
+            each.getKey()
+                + " has lost its log, and does not vote; `quorate live replace` brings it back")
         .toList();
   }
 
@@ -131,11 +129,8 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
             .filter(each -> !each.lacksLog() && !each.hosts().isEmpty())
             .map(InstanceStatus::packetLog)
             .map(log -> log == null ? null : log.restart())
-            .map(
-                each ->
-                    each != null && each.stage() == RestartStatus.Stage.STARTING
-                        ? each.failure()
-                        : "")
+            .map(each ->
+                each != null && each.stage() == RestartStatus.Stage.STARTING ? each.failure() : "")
             .toList();
     return failures.stream().findFirst().filter(_ -> !failures.contains(""));
   }
@@ -196,12 +191,11 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
           "no replay: no log reaches back to the first request or to a usable saved state, so a server that ends cannot come back (docs/run/live.md#a-fabric-on-disk)");
     }
     failedStart()
-        .ifPresent(
-            each ->
-                lines.add(
-                    "no new server starts: "
-                        + each
-                        + ". The data is safe. Remove the cause, and run `quorate live restart`; a server of an earlier release may need --revision 2 or 3. Or go back with `quorate live restart --cancel`"));
+        .ifPresent(each ->
+            lines.add(
+                "no new server starts: "
+                    + each
+                    + ". The data is safe. Remove the cause, and run `quorate live restart`; a server of an earlier release may need --revision 2 or 3. Or go back with `quorate live restart --cancel`"));
     halt().ifPresent(each -> lines.add("halted: " + each));
     return lines;
   }

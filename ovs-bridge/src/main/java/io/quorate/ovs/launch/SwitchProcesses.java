@@ -102,12 +102,11 @@ public interface SwitchProcesses {
     if (!Wait.atMost(Duration.ofSeconds(30), "a leader", this::isLed)) {
       Map<String, ProcessStatus> statuses = answering();
       List<String> states = new ArrayList<>(describeSwitches(statuses));
-      statuses.forEach(
-          (name, status) -> {
-            if (!status.flowsPointed()) {
-              states.add("the flows of " + name + " are not up to date");
-            }
-          });
+      statuses.forEach((name, status) -> {
+        if (!status.flowsPointed()) {
+          states.add("the flows of " + name + " are not up to date");
+        }
+      });
       throw new TopologyException(
           "no leader has been elected (%s); see the logs in the run directory"
               .formatted(String.join("; ", states)));
@@ -120,9 +119,8 @@ public interface SwitchProcesses {
     return all.size() == fabric().switches().size()
         && all.stream().allMatch(ProcessStatus::flowsPointed)
         && IntStream.range(0, fabric().services().size())
-            .allMatch(
-                serviceIndex ->
-                    isLed(all.stream().map(each -> each.instance(serviceIndex)).toList()));
+            .allMatch(serviceIndex ->
+                isLed(all.stream().map(each -> each.instance(serviceIndex)).toList()));
   }
 
   /** A leader that is handing over does not count. */

@@ -154,11 +154,10 @@ final class LinkFaults {
   private void await(Runnable task) {
     try {
       relay
-          .ask(
-              () -> {
-                task.run();
-                return true;
-              })
+          .ask(() -> {
+            task.run();
+            return true;
+          })
           .get();
     } catch (ExecutionException e) {
       throw new LinkException("the relay failed: " + e.getCause(), e);

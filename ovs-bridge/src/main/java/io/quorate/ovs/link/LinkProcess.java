@@ -68,11 +68,10 @@ public final class LinkProcess {
     Thread relaying = Thread.ofPlatform().name("relay").start(relay);
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () -> {
-                  control.close();
-                  end(relay, relaying, capture);
-                }));
+            new Thread(() -> {
+              control.close();
+              end(relay, relaying, capture);
+            }));
   }
 
   private static void end(LinkRelay relay, Thread relaying, @Nullable LinkCapture capture) {

@@ -188,14 +188,13 @@ public final class LinkRelay implements Runnable, AutoCloseable {
   /** Runs a task on the relay's thread, between two frames. */
   public <T> CompletableFuture<T> ask(Supplier<T> task) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    tasks.add(
-        () -> {
-          try {
-            answer.complete(task.get());
-          } catch (RuntimeException e) {
-            answer.completeExceptionally(e);
-          }
-        });
+    tasks.add(() -> {
+      try {
+        answer.complete(task.get());
+      } catch (RuntimeException e) {
+        answer.completeExceptionally(e);
+      }
+    });
     poller.wakeUp();
     return answer;
   }

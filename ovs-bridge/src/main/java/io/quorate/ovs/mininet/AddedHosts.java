@@ -118,14 +118,13 @@ final class AddedHosts {
           new End(each.name(), false, shaped(shaping, ovs.namespace(), uplink(each))),
           new End(each.switchName(), false, shaped(shaping, ovs.namespace(), downlink(each))));
     }
-    namespaces.forEach(
-        (server, namespace) -> {
-          Shaping shaping = variant.shaping(linkOf(server), fabric);
-          links.add(
-              linkOf(server),
-              new End(server.name(), true, shaped(shaping, namespace, SERVER_DEVICE)),
-              new End(server.attachedTo(), false, shaped(shaping, ovs.namespace(), port(server))));
-        });
+    namespaces.forEach((server, namespace) -> {
+      Shaping shaping = variant.shaping(linkOf(server), fabric);
+      links.add(
+          linkOf(server),
+          new End(server.name(), true, shaped(shaping, namespace, SERVER_DEVICE)),
+          new End(server.attachedTo(), false, shaped(shaping, ovs.namespace(), port(server))));
+    });
   }
 
   private void addBridge(MemberHost host) {

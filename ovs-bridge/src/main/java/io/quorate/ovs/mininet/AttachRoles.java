@@ -100,12 +100,11 @@ final class AttachRoles {
     List<String> chosen =
         given
             .map(graph::joinedTo)
-            .orElseGet(
-                () ->
-                    found.switches().stream()
-                        .map(graph::joinedTo)
-                        .min(Comparator.comparingLong(each -> -hostsOn(each)))
-                        .orElseThrow());
+            .orElseGet(() ->
+                found.switches().stream()
+                    .map(graph::joinedTo)
+                    .min(Comparator.comparingLong(each -> -hostsOn(each)))
+                    .orElseThrow());
     for (String each : named) {
       if (!chosen.contains(each)) {
         throw new TopologyException(
@@ -249,11 +248,10 @@ final class AttachRoles {
     return found.hosts().stream()
         .filter(each -> isOnSegment(each) && each.end().ipv4().equals(hop))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new TopologyException(
-                    "%s has no route to the client %s; add one, or name other --clients"
-                        .formatted(server.name(), client.name())));
+        .orElseThrow(() ->
+            new TopologyException(
+                "%s has no route to the client %s; add one, or name other --clients"
+                    .formatted(server.name(), client.name())));
   }
 
   // ---------------------------------------------------------------- the service's address

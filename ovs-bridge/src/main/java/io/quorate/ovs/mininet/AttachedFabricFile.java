@@ -117,18 +117,18 @@ final class AttachedFabricFile {
             ? options.electionNs() / MS
             : Math.max(ELECTION_MS_MIN, ROUND_TRIPS_PER_ELECTION * roundTripMs);
     return """
-        service: {ip: %s, port: %s, delivery: packets}
-        paxos:
-          members: %s
-          learners: %s
-          standby: %s
-          leader: %s
-          durability: %s
-          tick: 1ms
-          heartbeat: %s ticks
-          election: %s..%s ticks
-          retransmit: %s ticks
-        """
+    service: {ip: %s, port: %s, delivery: packets}
+    paxos:
+      members: %s
+      learners: %s
+      standby: %s
+      leader: %s
+      durability: %s
+      tick: 1ms
+      heartbeat: %s ticks
+      election: %s..%s ticks
+      retransmit: %s ticks
+    """
         .formatted(
             roles.serviceAddress(),
             options.servicePort(),

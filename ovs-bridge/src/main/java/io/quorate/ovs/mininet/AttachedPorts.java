@@ -63,13 +63,13 @@ final class AttachedPorts {
   /** Makes a veth pair that carries frames as they are, and on which the kernel sends nothing. */
   static String vethScript(String one, String other, int mtuBytes) {
     return """
-        ip link add %1$s mtu %3$s type veth peer name %2$s mtu %3$s
-        for each in %1$s %2$s; do
-          echo 1 >/proc/sys/net/ipv6/conf/$each/disable_ipv6 2>/dev/null || true
-          ethtool -K $each tx off rxvlan off txvlan off gro off gso off tso off >/dev/null
-          ip link set $each arp off up
-        done
-        """
+    ip link add %1$s mtu %3$s type veth peer name %2$s mtu %3$s
+    for each in %1$s %2$s; do
+      echo 1 >/proc/sys/net/ipv6/conf/$each/disable_ipv6 2>/dev/null || true
+      ethtool -K $each tx off rxvlan off txvlan off gro off gso off tso off >/dev/null
+      ip link set $each arp off up
+    done
+    """
         .formatted(one, other, mtuBytes);
   }
 

@@ -66,10 +66,9 @@ record Discovery(
         roles.voters().size() < VOLATILE_VOTERS_MIN ? Durability.DURABLE : options.durability();
     Fabric fabric =
         Stream.of(graph.between(roles.needed()), roles.segment())
-            .flatMap(
-                switches ->
-                    Stream.of(wanted, Durability.DURABLE)
-                        .map(each -> file.fabric(name, switches, each)))
+            .flatMap(switches ->
+                Stream.of(wanted, Durability.DURABLE)
+                    .map(each -> file.fabric(name, switches, each)))
             .filter(each -> fits(each, faults))
             .findFirst()
             .orElseGet(() -> file.fabric(name, roles.segment(), Durability.DURABLE));
@@ -127,19 +126,17 @@ record Discovery(
     List<String> taken = new ArrayList<>(found.switches());
     taken.removeIf(each -> options.namedSwitches().contains(each) || !hasOurPort(found, each));
     Map<Trunk, Long> usable = new LinkedHashMap<>();
-    delaysNs.forEach(
-        (trunk, delayNs) -> {
-          boolean crosses =
-              usable.keySet().stream()
-                  .filter(earlier -> earlier.switches().equals(trunk.switches()))
-                  .anyMatch(
-                      earlier ->
-                          (found.planned(earlier.a()) < found.planned(trunk.a()))
-                              != (found.planned(earlier.b()) < found.planned(trunk.b())));
-          if (!crosses && trunk.switches().stream().noneMatch(taken::contains)) {
-            usable.put(trunk, delayNs);
-          }
-        });
+    delaysNs.forEach((trunk, delayNs) -> {
+      boolean crosses =
+          usable.keySet().stream()
+              .filter(earlier -> earlier.switches().equals(trunk.switches()))
+              .anyMatch(earlier ->
+                  (found.planned(earlier.a()) < found.planned(trunk.a()))
+                      != (found.planned(earlier.b()) < found.planned(trunk.b())));
+      if (!crosses && trunk.switches().stream().noneMatch(taken::contains)) {
+        usable.put(trunk, delayNs);
+      }
+    });
     return usable;
   }
 

@@ -142,11 +142,9 @@ final class LinkProbe {
   private void awaitArrivals(Poller poller) {
     long begunNs = System.nanoTime();
     while (ports.stream()
-        .anyMatch(
-            port ->
-                reachedFrom(port).isEmpty()
-                    && System.nanoTime() - begunNs
-                        < (loose.contains(port) ? UNKNOWN_NS : KNOWN_NS))) {
+        .anyMatch(port ->
+            reachedFrom(port).isEmpty()
+                && System.nanoTime() - begunNs < (loose.contains(port) ? UNKNOWN_NS : KNOWN_NS))) {
       var _ = poller.poll(ROUND_NS);
     }
     listen(poller, STRAGGLERS_NS);

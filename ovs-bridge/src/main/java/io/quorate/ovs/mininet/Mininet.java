@@ -186,12 +186,11 @@ public final class Mininet {
         .filter(each -> each.end.ipv4().equals(address))
         .map(FoundHost::name)
         .findFirst()
-        .or(
-            () ->
-                interfaces.values().stream()
-                    .filter(each -> each.ipv4().equals(address))
-                    .map(NetworkInterface::name)
-                    .findFirst());
+        .or(() ->
+            interfaces.values().stream()
+                .filter(each -> each.ipv4().equals(address))
+                .map(NetworkInterface::name)
+                .findFirst());
   }
 
   /** The router by which a host reaches an address, or that address itself; empty for no route. */

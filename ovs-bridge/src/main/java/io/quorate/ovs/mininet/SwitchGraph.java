@@ -30,10 +30,9 @@ record SwitchGraph(List<Trunk> trunks) {
     boolean pruned = true;
     while (pruned) {
       pruned =
-          kept.removeIf(
-              each ->
-                  !needed.contains(each)
-                      && neighbours(each).stream().filter(kept::contains).count() < 2);
+          kept.removeIf(each ->
+              !needed.contains(each)
+                  && neighbours(each).stream().filter(kept::contains).count() < 2);
     }
     return List.copyOf(kept);
   }

@@ -175,10 +175,8 @@ public final class Bpf implements AutoCloseable {
 
   private int call(long command) {
     long result =
-        Native.call(
-            () ->
-                (long)
-                    SYSCALL.invokeExact(state, number, command, attribute, attribute.byteSize()));
+        Native.call(() ->
+            (long) SYSCALL.invokeExact(state, number, command, attribute, attribute.byteSize()));
     return (int) result;
   }
 

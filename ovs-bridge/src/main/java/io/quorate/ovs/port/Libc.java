@@ -73,11 +73,10 @@ final class Libc {
 
   static int setsockopt(
       MemorySegment state, int descriptor, int level, int option, MemorySegment value) {
-    return Native.call(
-        () ->
-            (int)
-                SETSOCKOPT.invokeExact(
-                    state, descriptor, level, option, value, (int) value.byteSize()));
+    return Native.call(() ->
+        (int)
+            SETSOCKOPT.invokeExact(
+                state, descriptor, level, option, value, (int) value.byteSize()));
   }
 
   /** The length is an int in memory: the value's room before, its length afterwards. */
@@ -110,11 +109,10 @@ final class Libc {
       MemorySegment state, long bytes, int descriptor, long offset, boolean isWritable) {
     int protection = isWritable ? 3 : 1;
     int shared = 1;
-    return Native.call(
-        () ->
-            (MemorySegment)
-                MMAP.invokeExact(
-                    state, MemorySegment.NULL, bytes, protection, shared, descriptor, offset));
+    return Native.call(() ->
+        (MemorySegment)
+            MMAP.invokeExact(
+                state, MemorySegment.NULL, bytes, protection, shared, descriptor, offset));
   }
 
   static int munmap(MemorySegment state, MemorySegment memory, long bytes) {

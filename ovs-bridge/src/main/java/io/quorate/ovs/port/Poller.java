@@ -99,32 +99,30 @@ public final class Poller implements AutoCloseable {
 
   /** Serves the ports that are known to have frames without a system call. */
   private int takeReady() {
-    return fromAll(
-        (entry, place) -> {
-          if (!entry.port().ready()) {
-            return 0;
-          }
-          int frames = entry.port().take(entry.handler());
-          anyLooks |= entry.port().looks();
-          return frames;
-        });
+    return fromAll((entry, place) -> {
+      if (!entry.port().ready()) {
+        return 0;
+      }
+      int frames = entry.port().take(entry.handler());
+      anyLooks |= entry.port().looks();
+      return frames;
+    });
   }
 
   private int takeAll() {
     boolean asksAll = anyLooks;
     anyLooks = false;
-    return fromAll(
-        (entry, place) -> {
-          if (!asksAll && waits.events(place) == 0) {
-            return 0;
-          }
-          int frames = entry.port().afterWait(waits.events(place), entry.handler());
-          anyLooks |= entry.port().looks();
-          if (entry.port().seen() == PortState.GONE) {
-            waits.forget(place);
-          }
-          return frames;
-        });
+    return fromAll((entry, place) -> {
+      if (!asksAll && waits.events(place) == 0) {
+        return 0;
+      }
+      int frames = entry.port().afterWait(waits.events(place), entry.handler());
+      anyLooks |= entry.port().looks();
+      if (entry.port().seen() == PortState.GONE) {
+        waits.forget(place);
+      }
+      return frames;
+    });
   }
 
   /** If a handler changes the ports, the rest are served by the next poll. */

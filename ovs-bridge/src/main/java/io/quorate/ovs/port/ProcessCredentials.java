@@ -92,11 +92,10 @@ final class ProcessCredentials {
       program.set(Native.SHORT, 0, (short) 1);
       program.set(LONG, 8, instruction.address());
       long result =
-          Native.call(
-              () ->
-                  (long)
-                      SYSCALL.invokeExact(
-                          state, seccomp(), SECCOMP_SET_MODE_FILTER, SECCOMP_ALL_THREADS, program));
+          Native.call(() ->
+              (long)
+                  SYSCALL.invokeExact(
+                      state, seccomp(), SECCOMP_SET_MODE_FILTER, SECCOMP_ALL_THREADS, program));
       if (result != 0) {
         throw new PortException(
             "cannot set no_new_privs on all threads: "

@@ -172,9 +172,8 @@ public final class TcpSocket {
     MemorySegment length = memory.length();
     length.set(INT, 0, SocketName.BYTES);
     int accepted =
-        Native.call(
-            () ->
-                (int) ACCEPT.invokeExact(state, descriptor, peer, length, NONBLOCK_CLOSE_ON_EXEC));
+        Native.call(() ->
+            (int) ACCEPT.invokeExact(state, descriptor, peer, length, NONBLOCK_CLOSE_ON_EXEC));
     return accepted < 0
         ? null
         : new TcpSocket(memory, accepted, SocketName.address(peer), SocketName.port(peer));

@@ -53,16 +53,15 @@ public final class TunDevice implements AutoCloseable {
 
   /** Creates the namespace and the device, and runs {@code setUp} in there. It needs root. */
   public static <T> T inNewNamespace(Function<TunDevice, T> setUp) {
-    return NetworkNamespace.callInNew(
-        () -> {
-          TunDevice device = new TunDevice();
-          try {
-            return setUp.apply(device);
-          } catch (RuntimeException e) {
-            device.close();
-            throw e;
-          }
-        });
+    return NetworkNamespace.callInNew(() -> {
+      TunDevice device = new TunDevice();
+      try {
+        return setUp.apply(device);
+      } catch (RuntimeException e) {
+        device.close();
+        throw e;
+      }
+    });
   }
 
   /** The kernel has handled the packet when this returns. False if it has refused it. */

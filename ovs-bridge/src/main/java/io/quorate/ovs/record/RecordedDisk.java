@@ -69,12 +69,11 @@ public final class RecordedDisk implements LogDisk {
   @Override
   public void sync(Runnable done) {
     int of = starts;
-    disk.sync(
-        () -> {
-          if (of == starts) {
-            writer.append(new Input.Synced(clockNs.getAsLong()));
-            done.run();
-          }
-        });
+    disk.sync(() -> {
+      if (of == starts) {
+        writer.append(new Input.Synced(clockNs.getAsLong()));
+        done.run();
+      }
+    });
   }
 }

@@ -71,9 +71,8 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
     ReplayTrace trace = new ReplayTrace(fabric, timeline);
     List<GroupObservers> groups =
         fabric.perService().stream()
-            .map(
-                serviceFabric ->
-                    watch(serviceFabric, fabric.others().isEmpty(), violations, slots, trace))
+            .map(serviceFabric ->
+                watch(serviceFabric, fabric.others().isEmpty(), violations, slots, trace))
             .toList();
     Map<String, Long> offsetsNs = RecordingClocks.read(inputs);
     List<InstanceReplay> instances = new ArrayList<>();

@@ -79,10 +79,9 @@ record ConnectionVerdict(
         new Routes(fabric, link -> lasting.stream().noneMatch(each -> takesDown(each, link)));
     return fabric.group().members().stream()
         .filter(member -> lasting.stream().noneMatch(each -> each.target().equals(member)))
-        .anyMatch(
-            member ->
-                !routes.reaches(edge, member)
-                    || lasting.stream().anyMatch(each -> blocks(each, edge, member, routes)));
+        .anyMatch(member ->
+            !routes.reaches(edge, member)
+                || lasting.stream().anyMatch(each -> blocks(each, edge, member, routes)));
   }
 
   private static boolean takesDown(Fault fault, Link link) {

@@ -83,9 +83,8 @@ public final class GroupProgress {
     LostFrames lost = new LostFrames();
     processes
         .answering()
-        .forEach(
-            (name, status) ->
-                lost.add(LostFrames.Cause.SWITCH_QUEUE, name, status.framesDroppedByKernel()));
+        .forEach((name, status) ->
+            lost.add(LostFrames.Cause.SWITCH_QUEUE, name, status.framesDroppedByKernel()));
     return lost;
   }
 

@@ -81,12 +81,11 @@ public record HostLogs(
             .max(
                 Comparator.comparing((Log each) -> !each.loaded())
                     .thenComparingInt(each -> each.present().size()));
-    longest.ifPresent(
-        other ->
-            placed.stream()
-                .map(each -> difference(each, other))
-                .filter(each -> !each.isEmpty())
-                .forEach(differences::add));
+    longest.ifPresent(other ->
+        placed.stream()
+            .map(each -> difference(each, other))
+            .filter(each -> !each.isEmpty())
+            .forEach(differences::add));
     return new HostLogs(
         common(placed, givenUp, notServed),
         logs.stream().map(Log::host).toList(),
@@ -99,13 +98,12 @@ public record HostLogs(
   private static long common(List<Log> logs, List<String> givenUp, List<String> notServed) {
     OptionalLong ofComplete =
         logs.stream().filter(Log::isComplete).mapToLong(each -> each.claim().packets()).max();
-    return ofComplete.orElseGet(
-        () ->
-            logs.stream()
-                .filter(each -> !givenUp.contains(each.host()) && !notServed.contains(each.host()))
-                .mapToLong(each -> each.packets().size())
-                .min()
-                .orElse(0));
+    return ofComplete.orElseGet(() ->
+        logs.stream()
+            .filter(each -> !givenUp.contains(each.host()) && !notServed.contains(each.host()))
+            .mapToLong(each -> each.packets().size())
+            .min()
+            .orElse(0));
   }
 
   /** Empty if there is none. */

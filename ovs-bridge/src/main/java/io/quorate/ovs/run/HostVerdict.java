@@ -42,10 +42,8 @@ public record HostVerdict(List<HostStatus> hosts, HostNotes notes, List<String> 
     List<HostNotes.Event> events =
         notes.retimed(timeNs -> timeNs - originNs).events().stream()
             .filter(
-                isExplained.or(
-                    each ->
-                        each.kind() != HostEvent.Kind.RESTARTED
-                            || originNs + each.timeNs() < endNs))
+                isExplained.or(each ->
+                    each.kind() != HostEvent.Kind.RESTARTED || originNs + each.timeNs() < endNs))
             .toList();
     Map<String, String> unexplained = new LinkedHashMap<>();
     for (HostNotes.Event event : events) {

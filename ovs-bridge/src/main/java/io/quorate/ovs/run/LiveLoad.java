@@ -209,10 +209,9 @@ public final class LiveLoad {
             && player.begun().stream()
                 .map(TimedFault::fault)
                 .filter(FaultEffect.LOSES_MEMORY::isOf)
-                .anyMatch(
-                    fault ->
-                        fabric.services().stream()
-                            .anyMatch(each -> each.group().leader().equals(fault.target())));
+                .anyMatch(fault ->
+                    fabric.services().stream()
+                        .anyMatch(each -> each.group().leader().equals(fault.target())));
     return isLost ? "the only copy has lost its state" : obstacle.get();
   }
 

@@ -99,13 +99,12 @@ public final class LiveLosses {
     Map<String, Long> unread =
         KernelCounters.unread(shell.attemptIn(namespace, "", "ss -0 -a -m").output());
     Map<String, Long> shaped = shaped(namespace);
-    ports.forEach(
-        (name, way) -> {
-          String out = way.from + "->" + way.to;
-          lost.add(Cause.INTERFACE, out, unsent.getOrDefault(name, 0L));
-          lost.add(Cause.TRAFFIC_CONTROL, out, shaped.getOrDefault(name, 0L));
-          lost.add(Cause.PORT_QUEUE, way.to + "->" + way.from, unread.getOrDefault(name, 0L));
-        });
+    ports.forEach((name, way) -> {
+      String out = way.from + "->" + way.to;
+      lost.add(Cause.INTERFACE, out, unsent.getOrDefault(name, 0L));
+      lost.add(Cause.TRAFFIC_CONTROL, out, shaped.getOrDefault(name, 0L));
+      lost.add(Cause.PORT_QUEUE, way.to + "->" + way.from, unread.getOrDefault(name, 0L));
+    });
   }
 
   private void findPorts(Switch of) {

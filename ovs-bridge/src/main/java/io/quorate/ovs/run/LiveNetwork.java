@@ -76,13 +76,12 @@ public final class LiveNetwork {
   /** One line for each host, with its address and namespace. */
   public List<String> describeHosts() {
     return live.fabric().networkHosts().stream()
-        .map(
-            each ->
-                "%s: %s, namespace %s"
-                    .formatted(
-                        each.name(),
-                        DhcpClients.address(live, each).orElse("no lease"),
-                        live.names().hostNamespace(each.name())))
+        .map(each ->
+            "%s: %s, namespace %s"
+                .formatted(
+                    each.name(),
+                    DhcpClients.address(live, each).orElse("no lease"),
+                    live.names().hostNamespace(each.name())))
         .toList();
   }
 
@@ -108,11 +107,10 @@ public final class LiveNetwork {
               new RoleResolver(live.fabric(), 0, _ -> GroupRoles.NONE), injector::inject, logger);
       long originNs = System.nanoTime();
       Probed probed =
-          probeAround(
-              begin -> {
-                begin.run();
-                player.play(faults, originNs, durationNs, _ -> false);
-              });
+          probeAround(begin -> {
+            begin.run();
+            player.play(faults, originNs, durationNs, _ -> false);
+          });
       List<History> marks = List.of(MergedHistory.of(List.of(), player.marks(), originNs));
       new LiveTimeline(directory.resolve(LiveTimeline.FILE), live.fabric(), null, marks, originNs)
           .close();
@@ -157,10 +155,8 @@ public final class LiveNetwork {
       found.differencesFrom(expected).forEach(each -> violations.add(each.toString()));
       expected.results().keySet().stream()
           .filter(each -> earlier.contains(each) && !expected.reached(each) && !found.reached(each))
-          .forEach(
-              each ->
-                  violations.add(
-                      each.from() + " reached " + each.destination() + " during the run"));
+          .forEach(each ->
+              violations.add(each.from() + " reached " + each.destination() + " during the run"));
       return new Probed(found, violations);
     }
   }

@@ -101,9 +101,8 @@ public final class LiveOperators {
     List<InstanceStatus> running =
         statuses(group.members()).stream()
             .map(each -> each.instance(serviceIndex))
-            .filter(
-                each ->
-                    each.configuration() != null && each.refused().isEmpty() && !each.diskFull())
+            .filter(each ->
+                each.configuration() != null && each.refused().isEmpty() && !each.diskFull())
             .toList();
     Configuration inForce =
         running.stream()

@@ -179,26 +179,24 @@ final class OutsideFaults implements AutoCloseable {
   private List<Seen> seen() {
     List<Seen> all = new ArrayList<>(ended);
     boolean present = attached.isPresent();
-    lasting.forEach(
-        (fault, beginNs) -> {
-          if (present || deliberate.contains(fault) || presentNs - beginNs > SHUTDOWN_NS) {
-            all.add(new Seen(fault, beginNs, 0));
-          }
-        });
+    lasting.forEach((fault, beginNs) -> {
+      if (present || deliberate.contains(fault) || presentNs - beginNs > SHUTDOWN_NS) {
+        all.add(new Seen(fault, beginNs, 0));
+      }
+    });
     return all;
   }
 
   /** The faults as entries of a fault file. */
   synchronized List<TimedFault> faults() {
     return seen().stream()
-        .map(
-            each ->
-                new TimedFault(
-                    (each.beginNs - originNs) / MS * MS,
-                    each.endNs == 0
-                        ? TimedFault.UNTIL_HEALED
-                        : Math.ceilDiv(each.endNs - each.beginNs, MS) * MS,
-                    each.fault))
+        .map(each ->
+            new TimedFault(
+                (each.beginNs - originNs) / MS * MS,
+                each.endNs == 0
+                    ? TimedFault.UNTIL_HEALED
+                    : Math.ceilDiv(each.endNs - each.beginNs, MS) * MS,
+                each.fault))
         .toList();
   }
 

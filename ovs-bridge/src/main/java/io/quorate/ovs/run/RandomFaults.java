@@ -76,11 +76,10 @@ public final class RandomFaults {
     }
     Routes routes = new Routes(fabric, _ -> true);
     return fabric.links().stream()
-        .filter(
-            link ->
-                fabric.switchLinks().contains(link)
-                    ? !link.backup() && joinsAny(ends, link, routes)
-                    : hosts.contains(link.a()) || hosts.contains(link.b()))
+        .filter(link ->
+            fabric.switchLinks().contains(link)
+                ? !link.backup() && joinsAny(ends, link, routes)
+                : hosts.contains(link.a()) || hosts.contains(link.b()))
         .toList();
   }
 
@@ -180,11 +179,10 @@ public final class RandomFaults {
     return pick(
         fabric.switches().stream()
             .map(Switch::name)
-            .filter(
-                name ->
-                    isAnywhere
-                        || carriers.stream()
-                            .anyMatch(link -> List.of(link.a(), link.b()).contains(name)))
+            .filter(name ->
+                isAnywhere
+                    || carriers.stream()
+                        .anyMatch(link -> List.of(link.a(), link.b()).contains(name)))
             .toList());
   }
 

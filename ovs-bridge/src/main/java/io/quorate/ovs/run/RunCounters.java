@@ -214,9 +214,8 @@ public final class RunCounters {
     return of
         .flow()
         .flow()
-        .map(
-            flow ->
-                new CountedFlow(shared ? flow : Detours.written(flow), of.packets(), of.bytes()))
+        .map(flow ->
+            new CountedFlow(shared ? flow : Detours.written(flow), of.packets(), of.bytes()))
         .stream();
   }
 }

@@ -131,9 +131,8 @@ final class SwitchFaultState {
   /** Indexes of the services for which this switch keeps a log. */
   private int[] logs() {
     return IntStream.range(0, live.fabric().services().size())
-        .filter(
-            serviceIndex ->
-                new InstanceMachine.Position(live.fabric(), serviceIndex, name).isDurable())
+        .filter(serviceIndex ->
+            new InstanceMachine.Position(live.fabric(), serviceIndex, name).isDurable())
         .toArray();
   }
 

@@ -67,13 +67,11 @@ public final class WidenedHistory {
   /** The most by which a time of these histories is uncertain. */
   public static long errorNs(List<Recorded> all) {
     return all.stream()
-        .flatMapToLong(
-            each ->
-                each.history().events().stream()
-                    .mapToLong(
-                        event ->
-                            each.clock().latestNs(event.timeNs())
-                                - each.clock().earliestNs(event.timeNs())))
+        .flatMapToLong(each ->
+            each.history().events().stream()
+                .mapToLong(event ->
+                    each.clock().latestNs(event.timeNs())
+                        - each.clock().earliestNs(event.timeNs())))
         .max()
         .orElse(0);
   }

@@ -71,12 +71,11 @@ public final class LiveSampling implements AutoCloseable {
     subscribeToCopies(live, sink, logger);
     SampleRelay relay = new SampleRelay(live.fabric(), sink);
     this.decoder =
-        new DatagramDecoder(
-            sample -> {
-              if (started) {
-                relay.accept(sample);
-              }
-            });
+        new DatagramDecoder(sample -> {
+          if (started) {
+            relay.accept(sample);
+          }
+        });
     this.receiving =
         CompletableFuture.runAsync(
             this::receive, task -> Thread.ofPlatform().daemon().name("samples").start(task));

@@ -79,14 +79,13 @@ final class HostTap {
   /** Empties the log, after all that has arrived so far. */
   void clear(boolean loaded) {
     CompletableFuture<Void> cleared = new CompletableFuture<>();
-    whenDrained.add(
-        () -> {
-          log.clear(loaded);
-          if (steps != null) {
-            steps.cleared(loaded);
-          }
-          cleared.complete(null);
-        });
+    whenDrained.add(() -> {
+      log.clear(loaded);
+      if (steps != null) {
+        steps.cleared(loaded);
+      }
+      cleared.complete(null);
+    });
     synchronized (this) {
       if (!ended.isDone()) {
         frames.wakeUp();

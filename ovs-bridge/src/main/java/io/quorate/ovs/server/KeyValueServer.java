@@ -64,11 +64,10 @@ final class KeyValueServer implements Server {
         Thread.ofPlatform()
             .name("server " + of.host().name())
             .uncaughtExceptionHandler(this::failed)
-            .unstarted(
-                () -> {
-                  begin.run();
-                  serve(handler);
-                });
+            .unstarted(() -> {
+              begin.run();
+              serve(handler);
+            });
     thread.start();
   }
 

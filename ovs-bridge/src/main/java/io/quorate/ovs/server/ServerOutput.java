@@ -87,11 +87,10 @@ public record ServerOutput(Path file, long from) {
     return lines.stream()
         .filter(each -> each.toLowerCase(Locale.ROOT).contains("already in use"))
         .findFirst()
-        .map(
-            each ->
-                ("%s; if that is the service's port, the program may run outside"
-                        + " deterministic mode; see %s")
-                    .formatted(each, HELP))
+        .map(each ->
+            ("%s; if that is the service's port, the program may run outside"
+                    + " deterministic mode; see %s")
+                .formatted(each, HELP))
         .orElse("");
   }
 

@@ -15,16 +15,12 @@ public record ServicePort(Host host, int serviceAddress, int port) {
   public static List<ServicePort> of(Fabric fabric) {
     return fabric.perService().stream()
         .filter(serviceFabric -> serviceFabric.service().delivery() == Service.Delivery.PACKETS)
-        .flatMap(
-            serviceFabric ->
-                serviceFabric.hosts().stream()
-                    .filter(serviceFabric::serves)
-                    .map(
-                        host ->
-                            new ServicePort(
-                                host,
-                                serviceFabric.service().ipv4(),
-                                serviceFabric.service().udpPort())))
+        .flatMap(serviceFabric ->
+            serviceFabric.hosts().stream()
+                .filter(serviceFabric::serves)
+                .map(host ->
+                    new ServicePort(
+                        host, serviceFabric.service().ipv4(), serviceFabric.service().udpPort())))
         .toList();
   }
 

@@ -82,10 +82,8 @@ public final class CurrentSamplers {
     List<Flow> flows =
         installed.stream()
             .filter(each -> each.cookie() != FlowPlan.COOKIE_RETURN && !isLearned(each, written))
-            .filter(
-                each ->
-                    !Controller.isAppEntry(each)
-                        && !samplers.isForeign(each.table(), each.cookie()))
+            .filter(each ->
+                !Controller.isAppEntry(each) && !samplers.isForeign(each.table(), each.cookie()))
             .toList();
     List<CountedFlow> plain =
         SamplerTables.removeFrom(flows.stream().map(each -> new CountedFlow(each, 0, 0)).toList());

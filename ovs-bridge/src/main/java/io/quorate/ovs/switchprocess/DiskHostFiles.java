@@ -246,12 +246,11 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
   }
 
   private void answer(Runnable callback) {
-    loop.execute(
-        () -> {
-          if (!isClosed) {
-            callback.run();
-          }
-        });
+    loop.execute(() -> {
+      if (!isClosed) {
+        callback.run();
+      }
+    });
   }
 
   private <T> T attempt(String name, Work<T> work) {

@@ -147,14 +147,13 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
   public HostNotes retimed(LongUnaryOperator clock) {
     return new HostNotes(
         events.stream()
-            .map(
-                each ->
-                    new Event(
-                        clock.applyAsLong(each.timeNs()),
-                        each.kind(),
-                        each.host(),
-                        each.text(),
-                        each.dump()))
+            .map(each ->
+                new Event(
+                    clock.applyAsLong(each.timeNs()),
+                    each.kind(),
+                    each.host(),
+                    each.text(),
+                    each.dump()))
             .toList(),
         counts);
   }

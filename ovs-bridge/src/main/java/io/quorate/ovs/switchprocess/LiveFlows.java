@@ -85,9 +85,8 @@ final class LiveFlows implements AutoCloseable {
     this.live = live;
     this.isClaimed =
         live.fabric().perService().stream()
-            .anyMatch(
-                each ->
-                    each.group().node(of.name()) > 0 || SteeringEdges.of(each).contains(of.name()));
+            .anyMatch(each ->
+                each.group().node(of.name()) > 0 || SteeringEdges.of(each).contains(of.name()));
     this.logger = logger;
     boolean isRestart = Files.exists(new SwitchFiles(live, of.name()).ready());
     this.graceEndNs = System.nanoTime() + (isRestart ? RESTART_GRACE_NS : FIRST_GRACE_NS);

@@ -160,12 +160,11 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
   }
 
   private <T> void answer(Consumer<T> callback, T result) {
-    loop.execute(
-        () -> {
-          if (!closed) {
-            callback.accept(result);
-          }
-        });
+    loop.execute(() -> {
+      if (!closed) {
+        callback.accept(result);
+      }
+    });
   }
 
   /** No callback runs afterwards, and the sockets are free for the next keeper. */

@@ -30,11 +30,10 @@ public final class ParticipantsFile {
         fields -> {
           List<JsonObject> groups = fields.objects("groups");
           return IntStream.range(0, initial.size())
-              .mapToObj(
-                  serviceIndex ->
-                      isOf(groups.get(serviceIndex), live, serviceIndex)
-                          ? participants(groups.get(serviceIndex))
-                          : initial.get(serviceIndex))
+              .mapToObj(serviceIndex ->
+                  isOf(groups.get(serviceIndex), live, serviceIndex)
+                      ? participants(groups.get(serviceIndex))
+                      : initial.get(serviceIndex))
               .toList();
         });
   }

@@ -440,14 +440,13 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
       throw new IllegalStateException("the switch process is still starting");
     }
     CompletableFuture<Record> answer = new CompletableFuture<>();
-    post(
-        () -> {
-          try {
-            answer.complete(commands.execute(request));
-          } catch (IllegalArgumentException e) {
-            answer.completeExceptionally(e);
-          }
-        });
+    post(() -> {
+      try {
+        answer.complete(commands.execute(request));
+      } catch (IllegalArgumentException e) {
+        answer.completeExceptionally(e);
+      }
+    });
     try {
       return answer.get(5, TimeUnit.SECONDS);
     } catch (ExecutionException e) {

@@ -71,12 +71,11 @@ public final class UnusedMark {
   /** Durable, and free after the first call. */
   void delete() {
     if (mayExist) {
-      UncheckedIo.run(
-          () -> {
-            if (Files.deleteIfExists(file)) {
-              FileTrees.sync(file.resolveSibling("."));
-            }
-          });
+      UncheckedIo.run(() -> {
+        if (Files.deleteIfExists(file)) {
+          FileTrees.sync(file.resolveSibling("."));
+        }
+      });
       mayExist = false;
     }
   }

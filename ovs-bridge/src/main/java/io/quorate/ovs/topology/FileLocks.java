@@ -88,10 +88,9 @@ public final class FileLocks {
 
   public static Held ofRun(Path directory, String otherwise) {
     return attempt(nameOfRun(directory))
-        .orElseThrow(
-            () ->
-                new TopologyException(
-                    "another process " + otherwise + " " + directory + "; wait for it to finish"));
+        .orElseThrow(() ->
+            new TopologyException(
+                "another process " + otherwise + " " + directory + "; wait for it to finish"));
   }
 
   static String nameOfRun(Path directory) {

@@ -56,22 +56,20 @@ record HostBonds(Fabric fabric, LiveNames names, PortType portType, OvsDaemons d
   private static String entries(Host host, LinkPorts plugs) {
     List<Integer> preferred =
         Stream.of(1, 2)
-            .filter(
-                port ->
-                    LinkPorts.peer(
-                            Objects.requireNonNull(plugs.link(host.name(), port)), host.name())
-                        .equals(host.attachedTo()))
+            .filter(port ->
+                LinkPorts.peer(Objects.requireNonNull(plugs.link(host.name(), port)), host.name())
+                    .equals(host.attachedTo()))
             .toList();
     boolean shared = preferred.size() == 2;
     int first = preferred.getFirst();
     // Group 1 sends. Group 2 drops what the standby receives while the first link is up.
     return """
-        group add group_id=1,type=%s,bucket=watch_port:%2$s,output:%2$s,bucket=watch_port:%3$s,output:%3$s
-        group add group_id=2,type=ff,bucket=watch_port:%2$s,drop,bucket=watch_port:%3$s,output:%4$s
-        flow add in_port=%4$s,actions=group:1
-        flow add in_port=%2$s,actions=output:%4$s
-        flow add in_port=%3$s,actions=%5$s
-        """
+    group add group_id=1,type=%s,bucket=watch_port:%2$s,output:%2$s,bucket=watch_port:%3$s,output:%3$s
+    group add group_id=2,type=ff,bucket=watch_port:%2$s,drop,bucket=watch_port:%3$s,output:%4$s
+    flow add in_port=%4$s,actions=group:1
+    flow add in_port=%2$s,actions=output:%4$s
+    flow add in_port=%3$s,actions=%5$s
+    """
         .formatted(
             shared ? "select" : "ff",
             first,

@@ -176,15 +176,14 @@ public final class LiveFabric implements Deployment {
   }
 
   private void startSwitch(Consumer<String> beforeStep) {
-    withBuffers(
-        () -> {
-          note(daemons.startSwitch());
-          beforeStep.accept("bridges");
-          bridges.create(switches());
-          bridges.verify(switches());
-          bonds.install();
-          giveSockets();
-        });
+    withBuffers(() -> {
+      note(daemons.startSwitch());
+      beforeStep.accept("bridges");
+      bridges.create(switches());
+      bridges.verify(switches());
+      bonds.install();
+      giveSockets();
+    });
   }
 
   /** Connects to the link process, which exists with emulated links only. The caller closes it. */
@@ -268,12 +267,11 @@ public final class LiveFabric implements Deployment {
         DataMounts.folderOf(directory).isPresent()
             ? FileLocks.await(FileLocks.nameOfRun(directory) + RUNS)::close
             : tryToTake(directory)
-                .orElseThrow(
-                    () ->
-                        new TopologyException(
-                            "another quorate live run is using "
-                                + fabric.name()
-                                + "; wait for it to finish"));
+                .orElseThrow(() ->
+                    new TopologyException(
+                        "another quorate live run is using "
+                            + fabric.name()
+                            + "; wait for it to finish"));
     state = RunState.read(directory); // The former holder may have started other processes.
     if (state.process(OvsDaemons.SWITCH).filter(RunningProcess::isAlive).isEmpty()) {
       startSwitchDaemon();
@@ -444,15 +442,14 @@ public final class LiveFabric implements Deployment {
   }
 
   public synchronized void startSwitchDaemon() {
-    withBuffers(
-        () -> {
-          note(daemons.startSwitch());
-          daemons.vsctl("show");
-          bridges.verify(present());
-          bridges.restore(present());
-          bonds.install();
-          giveSockets();
-        });
+    withBuffers(() -> {
+      note(daemons.startSwitch());
+      daemons.vsctl("show");
+      bridges.verify(present());
+      bridges.restore(present());
+      bonds.install();
+      giveSockets();
+    });
   }
 
   /** Makes the bridges send their IPFIX templates again. */
@@ -479,12 +476,11 @@ public final class LiveFabric implements Deployment {
   /** Makes a bridge again that was taken away; it has no flows. */
   public void createBridge(String switchName) {
     Switch each = switchNamed(switchName);
-    withBuffers(
-        () -> {
-          bridges.create(List.of(each));
-          bridges.verify(List.of(each));
-          giveSockets();
-        });
+    withBuffers(() -> {
+      bridges.create(List.of(each));
+      bridges.verify(List.of(each));
+      giveSockets();
+    });
   }
 
   /** Switches whose bridges the database names. */

@@ -32,10 +32,8 @@ public final class NamespaceGroup implements AutoCloseable {
     }
     FileLocks.Held use =
         FileLocks.attempt(FileLocks.nameOfRun(directory) + "-use")
-            .orElseThrow(
-                () ->
-                    new TopologyException(
-                        "another process is using " + directory + "; stop it first"));
+            .orElseThrow(() ->
+                new TopologyException("another process is using " + directory + "; stop it first"));
     try {
       LiveFabric.down(directory);
       RunUser.closeToOthers(directory);

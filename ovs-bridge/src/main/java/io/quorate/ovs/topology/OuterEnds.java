@@ -76,10 +76,9 @@ public final class OuterEnds {
         .filter(link -> outsideClient(link).isPresent())
         .flatMap(link -> below(link).stream())
         .filter(lan -> lan.mtuBytes() > mostBytes)
-        .map(
-            lan ->
-                "%s has an MTU of %s, but longer packets than %s bytes are lost; give the clients' route to the service that MTU"
-                    .formatted(lan.name(), lan.mtuBytes(), mostBytes))
+        .map(lan ->
+            "%s has an MTU of %s, but longer packets than %s bytes are lost; give the clients' route to the service that MTU"
+                .formatted(lan.name(), lan.mtuBytes(), mostBytes))
         .distinct()
         .toList();
   }

@@ -129,16 +129,15 @@ public final class Rewiring {
         links.attachAdded();
       }
     }
-    after.withBuffers(
-        () -> {
-          if (!parts.switches().isEmpty()) {
-            after.bridges().create(parts.switches());
-            after.giveSockets();
-          }
-          plugs(change.after(), parts).forEach(e -> after.bridges().addPort(e.at(), e.port()));
-          after.bonds().install(parts.hosts());
-          after.bridges().verify(change.after().switches());
-        });
+    after.withBuffers(() -> {
+      if (!parts.switches().isEmpty()) {
+        after.bridges().create(parts.switches());
+        after.giveSockets();
+      }
+      plugs(change.after(), parts).forEach(e -> after.bridges().addPort(e.at(), e.port()));
+      after.bonds().install(parts.hosts());
+      after.bridges().verify(change.after().switches());
+    });
     after.bridges().awaitBfd();
   }
 

@@ -21,12 +21,11 @@ public final class SlowWait implements AutoCloseable {
       var _ =
           isSlow
               .completeOnTimeout(true, silence.toMillis(), TimeUnit.MILLISECONDS)
-              .thenAccept(
-                  slow -> {
-                    if (slow) {
-                      user.accept(line);
-                    }
-                  });
+              .thenAccept(slow -> {
+                if (slow) {
+                  user.accept(line);
+                }
+              });
     }
   }
 

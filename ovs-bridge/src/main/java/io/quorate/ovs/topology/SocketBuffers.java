@@ -65,12 +65,11 @@ final class SocketBuffers {
       return;
     }
     FileLocks.attempt(LOCK)
-        .ifPresent(
-            held -> {
-              try (held) {
-                restore();
-              }
-            });
+        .ifPresent(held -> {
+          try (held) {
+            restore();
+          }
+        });
   }
 
   private static boolean areWritable() {

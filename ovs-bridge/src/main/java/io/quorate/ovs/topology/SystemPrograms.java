@@ -44,10 +44,8 @@ public final class SystemPrograms {
   /** The first file of this name that may be executed. */
   public Path demand(String program) {
     return find(program)
-        .orElseThrow(
-            () ->
-                new TopologyException(
-                    program + " is not installed; install " + packageOf(program)));
+        .orElseThrow(() ->
+            new TopologyException(program + " is not installed; install " + packageOf(program)));
   }
 
   /** The Debian package that has a program which live fabrics use. */

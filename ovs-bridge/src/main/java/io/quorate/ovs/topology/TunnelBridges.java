@@ -107,14 +107,14 @@ final class TunnelBridges {
   /** Port 1 is the link. Open vSwitch decapsulates, and learns from ARP, at the local port. */
   private static String flows(VxlanPort tunnel, String number) {
     return """
-        in_port=LOCAL,udp,tp_dst=%1$s,actions=mod_tp_dst:%2$s,output:1
-        in_port=LOCAL,arp,actions=output:1
-        in_port=1,vlan_tci=0,dl_dst=%3$s,udp,nw_dst=%4$s,tp_dst=%2$s,actions=mod_tp_dst:%1$s,LOCAL
-        in_port=1,vlan_tci=0,arp,arp_op=2,arp_tpa=%4$s,actions=LOCAL
-        in_port=1,vlan_tci=0,arp,arp_op=1,arp_tpa=%4$s,actions=set_field:2->arp_op,\
-        move:eth_src->eth_dst,move:arp_sha->arp_tha,move:arp_spa->arp_tpa,\
-        set_field:%3$s->eth_src,set_field:%3$s->arp_sha,set_field:%4$s->arp_spa,IN_PORT
-        """
+    in_port=LOCAL,udp,tp_dst=%1$s,actions=mod_tp_dst:%2$s,output:1
+    in_port=LOCAL,arp,actions=output:1
+    in_port=1,vlan_tci=0,dl_dst=%3$s,udp,nw_dst=%4$s,tp_dst=%2$s,actions=mod_tp_dst:%1$s,LOCAL
+    in_port=1,vlan_tci=0,arp,arp_op=2,arp_tpa=%4$s,actions=LOCAL
+    in_port=1,vlan_tci=0,arp,arp_op=1,arp_tpa=%4$s,actions=set_field:2->arp_op,\
+    move:eth_src->eth_dst,move:arp_sha->arp_tha,move:arp_spa->arp_tpa,\
+    set_field:%3$s->eth_src,set_field:%3$s->arp_sha,set_field:%4$s->arp_spa,IN_PORT
+    """
         .formatted(number, Vxlan.UDP_PORT, MacAddress.format(tunnel.mac()), tunnel.ip());
   }
 

@@ -187,17 +187,14 @@ final class VethPairs {
     layOuterEnds(parts, firstNumber, ends);
     Map<String, List<String>> addresses = new LinkedHashMap<>();
     parts.hosts().forEach(each -> addresses.put(names.hostNamespace(each.name()), address(each)));
-    pairs.forEach(
-        (namespace, lines) ->
-            shell.feed(String.join("\n", lines) + "\n", "ip", "-n", namespace, "-batch", "-"));
+    pairs.forEach((namespace, lines) ->
+        shell.feed(String.join("\n", lines) + "\n", "ip", "-n", namespace, "-batch", "-"));
     shell.runTogether(
         ends.entrySet().stream()
-            .map(
-                each ->
-                    Shell.Script.in(
-                        each.getKey(),
-                        settings(
-                            each.getValue(), addresses.getOrDefault(each.getKey(), List.of()))))
+            .map(each ->
+                Shell.Script.in(
+                    each.getKey(),
+                    settings(each.getValue(), addresses.getOrDefault(each.getKey(), List.of()))))
             .toList());
   }
 

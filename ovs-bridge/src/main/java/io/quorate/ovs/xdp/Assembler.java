@@ -156,9 +156,8 @@ final class Assembler {
 
   long[] instructions() {
     long[] all = code.stream().mapToLong(Long::longValue).toArray();
-    jumps.forEach(
-        (at, label) ->
-            all[at] |= offsetBits(Objects.requireNonNull(labels.get(label), label) - at - 1));
+    jumps.forEach((at, label) ->
+        all[at] |= offsetBits(Objects.requireNonNull(labels.get(label), label) - at - 1));
     return all;
   }
 }

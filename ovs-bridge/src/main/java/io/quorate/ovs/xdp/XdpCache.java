@@ -174,16 +174,13 @@ public final class XdpCache implements AutoCloseable {
 
     indexes.putAll(cached);
     Map<CacheKey, Entry> installed = new HashMap<>();
-    next.forEach(
-        (key, action) -> {
-          int egress = index(action.port());
-          Entry entry = new Entry(CacheProgram.key(key, index(key.port())), action, egress);
-          bpf.put(
-              map,
-              entry.key,
-              CacheProgram.value(key, action, egress, mtus.getOrDefault(egress, 0)));
-          installed.put(key, entry);
-        });
+    next.forEach((key, action) -> {
+      int egress = index(action.port());
+      Entry entry = new Entry(CacheProgram.key(key, index(key.port())), action, egress);
+      bpf.put(
+          map, entry.key, CacheProgram.value(key, action, egress, mtus.getOrDefault(egress, 0)));
+      installed.put(key, entry);
+    });
     entries = installed;
   }
 

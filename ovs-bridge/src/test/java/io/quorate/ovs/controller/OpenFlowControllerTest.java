@@ -29,18 +29,18 @@ import org.junit.jupiter.api.io.TempDir;
 final class OpenFlowControllerTest {
   private static final String NETWORK =
       """
-    fabric: pair
-    switches: [a, b]
-    hosts: [{host: h1, on: a}, {host: h2, on: b}]
-    links: [{between: [a, b]}]
-    """;
+      fabric: pair
+      switches: [a, b]
+      hosts: [{host: h1, on: a}, {host: h2, on: b}]
+      links: [{between: [a, b]}]
+      """;
   private static final String RING =
       """
-    fabric: ring
-    switches: [w, x, y, z]
-    hosts: [{host: h1, on: w}, {host: h2, on: x}, {host: h3, on: y}, {host: h4, on: z}]
-    links: [{between: [w, x]}, {between: [x, y]}, {between: [z, w]}, {between: [y, z]}]
-    """;
+      fabric: ring
+      switches: [w, x, y, z]
+      hosts: [{host: h1, on: w}, {host: h2, on: x}, {host: h3, on: y}, {host: h4, on: z}]
+      links: [{between: [w, x]}, {between: [x, y]}, {between: [z, w]}, {between: [y, z]}]
+      """;
   private static final String FULL_TABLE =
       "ovs-vsctl -- --id=@t create Flow_Table flow_limit=0 -- set bridge b flow_tables:77=@t";
   private static final String SENDER = "02:00:00:00:99:01";

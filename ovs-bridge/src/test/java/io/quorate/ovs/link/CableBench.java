@@ -114,11 +114,10 @@ final class CableBench implements AutoCloseable {
   }
 
   private void carrier(int link, boolean up) {
-    inside(
-        () -> {
-          LinkProcess.setCarrier(link, up);
-          return true;
-        });
+    inside(() -> {
+      LinkProcess.setCarrier(link, up);
+      return true;
+    });
   }
 
   /** What a command says, run in the link's namespace. */
@@ -194,14 +193,13 @@ final class CableBench implements AutoCloseable {
   /** Lets a frame from A wait in the kernel for at least so long; returns when it is then due. */
   long dueInNsAfterWaiting(long waitNs) {
     return relay
-        .ask(
-            () -> {
-              send(a);
-              long sentNs = System.nanoTime();
-              Patience.until("time stands still", () -> System.nanoTime() - sentNs >= waitNs);
-              Patience.until("the relay does not get a frame", () -> relay.receive(POLL_NS) > 0);
-              return relay.dueInNs();
-            })
+        .ask(() -> {
+          send(a);
+          long sentNs = System.nanoTime();
+          Patience.until("time stands still", () -> System.nanoTime() - sentNs >= waitNs);
+          Patience.until("the relay does not get a frame", () -> relay.receive(POLL_NS) > 0);
+          return relay.dueInNs();
+        })
         .join();
   }
 

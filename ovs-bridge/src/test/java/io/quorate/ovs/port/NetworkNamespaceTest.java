@@ -32,13 +32,12 @@ final class NetworkNamespaceTest {
       Path there = NetworkNamespace.callIn(name, NetworkNamespaceTest::here);
       assertThat(there).isNotEqualTo(home);
       assertThat(here()).isEqualTo(home);
-      assertThatThrownBy(
-              () ->
-                  NetworkNamespace.callIn(
-                      name,
-                      () -> {
-                        throw new IllegalStateException("ours");
-                      }))
+      assertThatThrownBy(() ->
+              NetworkNamespace.callIn(
+                  name,
+                  () -> {
+                    throw new IllegalStateException("ours");
+                  }))
           .hasMessage("ours");
       assertThat(here()).isEqualTo(home);
       // A child that is started there stays there.
@@ -66,14 +65,13 @@ final class NetworkNamespaceTest {
     AtomicReference<String> refused = new AtomicReference<>("");
     Path own = NetworkNamespace.ofProcess(ProcessHandle.current().pid());
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                NetworkNamespace.callIn(own, () -> 1);
-              } catch (PortException e) {
-                refused.set(String.valueOf(e.getMessage()));
-              }
-            })
+        .start(() -> {
+          try {
+            NetworkNamespace.callIn(own, () -> 1);
+          } catch (PortException e) {
+            refused.set(String.valueOf(e.getMessage()));
+          }
+        })
         .join();
     assertThat(refused.get()).contains("virtual thread").contains("platform thread");
     assertThat(NetworkNamespace.<Integer>callIn(own, () -> 1)).isEqualTo(1);

@@ -51,14 +51,13 @@ final class PrivilegeProbe {
 
   private static void idle(CountDownLatch end) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                end.await();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        new Thread(() -> {
+          try {
+            end.await();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

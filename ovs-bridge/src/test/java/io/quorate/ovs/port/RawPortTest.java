@@ -203,13 +203,12 @@ final class RawPortTest {
       byte[] frame = frame(0x7a01, 100, 1);
       left.send(frame, frame.length);
       left.flush();
-      assertThatThrownBy(
-              () ->
-                  right.receive(
-                      TIMEOUT_NS,
-                      (memory, offset, length, timestampNs) -> {
-                        throw new IllegalStateException("ours");
-                      }))
+      assertThatThrownBy(() ->
+              right.receive(
+                  TIMEOUT_NS,
+                  (memory, offset, length, timestampNs) -> {
+                    throw new IllegalStateException("ours");
+                  }))
           .hasMessage("ours");
       byte[] second = frame(0x7a01, 100, 2);
       left.send(second, second.length);

@@ -67,9 +67,8 @@ final class ControlSocketTest {
       assertThat(instance.hostsGivenUp()).containsExactly("h1");
       assertThat(instance.drops()).containsEntry("too long", 4L);
       assertThat(instance.describe()).isEqualTo("no replica, 7 packets stamped");
-      assertThatThrownBy(
-              () ->
-                  client.send(new SwitchRequest.HandOver("S9"), ControlSocket.Done.class, TIMEOUT))
+      assertThatThrownBy(() ->
+              client.send(new SwitchRequest.HandOver("S9"), ControlSocket.Done.class, TIMEOUT))
           .isInstanceOf(ControlSocket.Refusal.class)
           .hasMessage("no S9");
       assertThatThrownBy(

@@ -29,10 +29,9 @@ final class HostLogsTest {
     ByteBuffer log = ByteBuffer.allocate(letters.length() * (DatagramLog.HEADER_BYTES + 1));
     letters
         .chars()
-        .forEach(
-            each -> {
-              var _ = each == '.' ? log.putLong(0) : log.putLong(1).put((byte) each);
-            });
+        .forEach(each -> {
+          var _ = each == '.' ? log.putLong(0) : log.putLong(1).put((byte) each);
+        });
     Files.write(
         folder.resolve(host + DatagramLog.PACKETS), Arrays.copyOf(log.array(), log.position()));
     claims.put(host, new HostLogs.Claim(claimed, disturbed));

@@ -156,9 +156,8 @@ public final class LiveRunTest {
       assertFine(result);
       assertThat(live.fabric().switches())
           .as("sealed messages have shared frames")
-          .anySatisfy(
-              each ->
-                  assertThat(standing.processes.status(each.name()).framesSaved()).isPositive());
+          .anySatisfy(each ->
+              assertThat(standing.processes.status(each.name()).framesSaved()).isPositive());
       assertThat(standing.processes.status("S3").framesRefusedByKey()).isZero();
       assertThat(standing.processes.status("S1").framesRefusedByKey()).isPositive();
       assertThat(standing.processes.status("S1").framesAuthenticated()).isPositive();

@@ -170,12 +170,11 @@ final class NetworkAgreementTest {
   }
 
   private int receive() {
-    ports.forEach(
-        (host, port) ->
-            port.receive(
-                0,
-                (memory, at, length, _) ->
-                    received.add(new HostFrame(host, FrameHandler.copy(memory, at, length)))));
+    ports.forEach((host, port) ->
+        port.receive(
+            0,
+            (memory, at, length, _) ->
+                received.add(new HostFrame(host, FrameHandler.copy(memory, at, length)))));
     return received.size();
   }
 }

@@ -81,12 +81,12 @@ final class OvsSamplingTest {
                 "test",
                 Files.readString(ROOT.resolve("fabrics/wan-three.yaml"))
                     + """
-        sampling:
-          flows:
-            - {name: udp, match: udp, one-in: %d}
-            - {name: marked, cookie: 7, one-in: 1}
-            - {name: lost, match: dropped, one-in: 1}
-        """
+                    sampling:
+                      flows:
+                        - {name: udp, match: udp, one-in: %d}
+                        - {name: marked, cookie: 7, one-in: 1}
+                        - {name: lost, match: dropped, one-in: 1}
+                    """
                         .formatted(oneIn)));
     List<Flow> flows =
         Stream.of(

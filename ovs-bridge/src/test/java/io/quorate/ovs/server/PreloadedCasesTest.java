@@ -100,15 +100,14 @@ final class PreloadedCasesTest {
   }
 
   private static <T> Future<T> submit(Job<T> job) {
-    return threads.submit(
-        () -> {
-          CaseBench bench = benches.take();
-          try {
-            return job.run(bench);
-          } finally {
-            benches.add(bench);
-          }
-        });
+    return threads.submit(() -> {
+      CaseBench bench = benches.take();
+      try {
+        return job.run(bench);
+      } finally {
+        benches.add(bench);
+      }
+    });
   }
 
   @TestFactory

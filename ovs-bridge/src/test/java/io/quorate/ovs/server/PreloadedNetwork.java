@@ -90,13 +90,12 @@ final class PreloadedNetwork implements AutoCloseable {
    * closed socket of that port for a moment.
    */
   DatagramSocket socket(String address, int port) {
-    return onSwitch(
-        () -> {
-          DatagramSocket socket = new DatagramSocket(null);
-          socket.setReuseAddress(true);
-          socket.bind(new InetSocketAddress(address, port));
-          return socket;
-        });
+    return onSwitch(() -> {
+      DatagramSocket socket = new DatagramSocket(null);
+      socket.setReuseAddress(true);
+      socket.bind(new InetSocketAddress(address, port));
+      return socket;
+    });
   }
 
   /** Waits until no process of the host has a UDP port. */

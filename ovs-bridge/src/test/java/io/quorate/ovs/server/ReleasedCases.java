@@ -72,11 +72,10 @@ final class ReleasedCases {
   private void store(String name, List<String> lines) throws IOException {
     byCase.put(name, lines);
     List<String> all = new ArrayList<>();
-    byCase.forEach(
-        (each, ofCase) -> {
-          all.add("[" + each + "]");
-          all.addAll(ofCase);
-        });
+    byCase.forEach((each, ofCase) -> {
+      all.add("[" + each + "]");
+      all.addAll(ofCase);
+    });
     Files.write(file, all, ISO_8859_1);
   }
 }

@@ -19,11 +19,10 @@ final class CacheLeaseTest {
     assertThat(owner.extend(version, endNs)).isTrue();
 
     new CacheLease(folder.resolve("lease"))
-        .change(
-            () -> {
-              assertThat(System.nanoTime()).isGreaterThan(endNs);
-              assertThat(owner.version()).isEqualTo(CacheLease.CHANGING);
-            });
+        .change(() -> {
+          assertThat(System.nanoTime()).isGreaterThan(endNs);
+          assertThat(owner.version()).isEqualTo(CacheLease.CHANGING);
+        });
 
     assertThat(owner.extend(version, endNs + 1)).isFalse();
     assertThat(owner.extend(owner.version(), endNs + 1)).isTrue();
@@ -35,14 +34,13 @@ final class CacheLeaseTest {
     CacheLease other = new CacheLease(folder.resolve("lease"));
     AtomicLong version = new AtomicLong();
 
-    other.change(
-        () -> {
-          long overdueNs = System.nanoTime() + CacheLease.CHANGE_MAX_NS + 1;
-          assertThat(owner.versionAt(overdueNs)).isNotEqualTo(CacheLease.CHANGING);
-          other.change(() -> assertThat(owner.version()).isEqualTo(CacheLease.CHANGING));
-          version.set(owner.version());
-          assertThat(owner.extend(version.get(), 0)).isTrue();
-        });
+    other.change(() -> {
+      long overdueNs = System.nanoTime() + CacheLease.CHANGE_MAX_NS + 1;
+      assertThat(owner.versionAt(overdueNs)).isNotEqualTo(CacheLease.CHANGING);
+      other.change(() -> assertThat(owner.version()).isEqualTo(CacheLease.CHANGING));
+      version.set(owner.version());
+      assertThat(owner.extend(version.get(), 0)).isTrue();
+    });
 
     assertThat(owner.extend(version.get(), 0)).isFalse();
     assertThat(owner.extend(owner.version(), 0)).isTrue();

@@ -124,12 +124,11 @@ final class Snapshots {
     SnapshotName taken = new SnapshotName(done.slot(), bytes.length(), done.checksum());
     name = taken;
     copies.keepWhatFollows(done);
-    waiting.forEach(
-        (to, fromSlot) -> {
-          if (taken.slot() > fromSlot) {
-            send(taken, 0, to, out);
-          }
-        });
+    waiting.forEach((to, fromSlot) -> {
+      if (taken.slot() > fromSlot) {
+        send(taken, 0, to, out);
+      }
+    });
     waiting.clear(); // A node that needs a later snapshot asks again.
   }
 

@@ -91,10 +91,9 @@ public final class Records {
   public static boolean areLost(List<StoreRecord> found, int self) {
     return !haveBegun(found)
         && found.stream()
-            .anyMatch(
-                each ->
-                    each instanceof StoreRecord.Checkpoint checkpoint
-                        && checkpoint.group().names(self));
+            .anyMatch(each ->
+                each instanceof StoreRecord.Checkpoint checkpoint
+                    && checkpoint.group().names(self));
   }
 
   private static boolean isNoPromise(StoreRecord record) {

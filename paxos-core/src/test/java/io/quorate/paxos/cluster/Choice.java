@@ -95,9 +95,8 @@ final class Choice {
   List<Vote> votesOf(int node, long fromSlot, long endSlot) {
     NavigableMap<Long, Ballot> cast = votes.get(node).subMap(fromSlot, true, endSlot, false);
     List<Vote> all = new ArrayList<>();
-    cast.forEach(
-        (slot, ballot) ->
-            all.add(new Vote(slot, ballot, requireNonNull(slot(slot).proposed.get(ballot)))));
+    cast.forEach((slot, ballot) ->
+        all.add(new Vote(slot, ballot, requireNonNull(slot(slot).proposed.get(ballot)))));
     return all;
   }
 

@@ -231,12 +231,11 @@ public final class Hosts {
   }
 
   private void submit(Value request) {
-    running.forEach(
-        (node, replica) -> {
-          if (replica.isLeader()) {
-            step(node, new Event.Proposed(request));
-          }
-        });
+    running.forEach((node, replica) -> {
+      if (replica.isLeader()) {
+        step(node, new Event.Proposed(request));
+      }
+    });
     deliver();
   }
 

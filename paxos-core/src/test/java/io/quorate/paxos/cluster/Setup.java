@@ -184,13 +184,12 @@ public final class Setup {
   public ReplicaConfig config(int self) {
     List<Integer> ids =
         IntStream.rangeClosed(1, members)
-            .filter(
-                id ->
-                    !hosted
-                        || id <= beginners
-                        || id == self
-                        || id == succession.preferred()
-                        || id == succession.backup())
+            .filter(id ->
+                !hosted
+                    || id <= beginners
+                    || id == self
+                    || id == succession.preferred()
+                    || id == succession.backup())
             .boxed()
             .toList();
     return new ReplicaConfig(

@@ -125,10 +125,8 @@ public final class WrongDiskSchedule {
     }
     BitSet apart = someOthers();
     int lossPercent = random.nextInt(3) * 15;
-    hosts.lose(
-        packet ->
-            apart.get(packet.from()) != apart.get(packet.to())
-                || random.nextInt(100) < lossPercent);
+    hosts.lose(packet ->
+        apart.get(packet.from()) != apart.get(packet.to()) || random.nextInt(100) < lossPercent);
     hosts.delay(packet -> remember(packet) || random.nextInt(8) == 0);
     work(5 + random.nextInt(2 * TIMING.electionTicksMax()));
   }
@@ -198,11 +196,10 @@ public final class WrongDiskSchedule {
     BitSet remote = someOthers();
     Set<EtherType> ofCatchingUp =
         EnumSet.of(EtherType.REPAIR, EtherType.CHOSEN, EtherType.FETCH, EtherType.PIECE);
-    hosts.lose(
-        packet ->
-            (remote.get(packet.from()) || remote.get(packet.to()))
-                && !((packet.from() == victim || packet.to() == victim)
-                    && (isOfAStart(packet) || ofCatchingUp.contains(packet.type()))));
+    hosts.lose(packet ->
+        (remote.get(packet.from()) || remote.get(packet.to()))
+            && !((packet.from() == victim || packet.to() == victim)
+                && (isOfAStart(packet) || ofCatchingUp.contains(packet.type()))));
     hosts.delay(packet -> remote.get(packet.from()));
     work(random.nextInt(TIMING.electionTicksMin() - 2));
     hosts.delay();

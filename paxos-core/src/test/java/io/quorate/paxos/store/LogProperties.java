@@ -77,9 +77,8 @@ final class LogProperties {
     Arbitrary<Held> held =
         Combinators.combine(
                 slots, ballots, values, values.injectNull(0.3), Arbitraries.of(true, false))
-            .as(
-                (slot, ballot, voted, chosen, votes) ->
-                    new Held(slot, votes ? ballot : null, votes ? voted : null, chosen));
+            .as((slot, ballot, voted, chosen, votes) ->
+                new Held(slot, votes ? ballot : null, votes ? voted : null, chosen));
     Arbitrary<byte[]> states = Arbitraries.bytes().array(byte[].class).ofMaxSize(100);
     return Arbitraries.oneOf(
         List.of(

@@ -73,33 +73,31 @@ final class Envelopes extends DomainContextBase {
   /** As a promise, but where that has nothing to tell it is the last page. */
   private static Arbitrary<Message> recovereds() {
     return Combinators.combine(Arbitraries.integers(), promises())
-        .as(
-            (incarnation, message) -> {
-              Message.Promise page = (Message.Promise) message;
-              return new Message.Recovered(
-                  incarnation,
-                  page.ballot(),
-                  page.fromSlot(),
-                  page.votes(),
-                  page.last() || page.votes().isEmpty(),
-                  page.watermark(),
-                  page.heldFrom(),
-                  page.known());
-            });
+        .as((incarnation, message) -> {
+          Message.Promise page = (Message.Promise) message;
+          return new Message.Recovered(
+              incarnation,
+              page.ballot(),
+              page.fromSlot(),
+              page.votes(),
+              page.last() || page.votes().isEmpty(),
+              page.watermark(),
+              page.heldFrom(),
+              page.known());
+        });
   }
 
   static Arbitrary<Incarnations> knowns() {
     Arbitrary<Integer> incarnations = Arbitraries.integers().filter(each -> each != 0 && each != 1);
     return Arbitraries.maps(u16(), incarnations)
         .ofMaxSize(5)
-        .map(
-            entries -> {
-              Incarnations known = Incarnations.FIRST;
-              for (var entry : entries.entrySet()) {
-                known = known.with(entry.getKey(), entry.getValue());
-              }
-              return known;
-            });
+        .map(entries -> {
+          Incarnations known = Incarnations.FIRST;
+          for (var entry : entries.entrySet()) {
+            known = known.with(entry.getKey(), entry.getValue());
+          }
+          return known;
+        });
   }
 
   /** The slots of the votes come as gaps between them, so that they ascend. */
@@ -131,12 +129,9 @@ final class Envelopes extends DomainContextBase {
             sizes,
             Arbitraries.integers(),
             Arbitraries.bytes().array(byte[].class).ofMinSize(1).ofMaxSize(200))
-        .as(
-            (slot, before, after, checksum, bytes) ->
-                new Message.Piece(
-                    new SnapshotName(slot, before + bytes.length + after, checksum),
-                    before,
-                    bytes));
+        .as((slot, before, after, checksum, bytes) ->
+            new Message.Piece(
+                new SnapshotName(slot, before + bytes.length + after, checksum), before, bytes));
   }
 
   private static Arbitrary<Message> refusals() {
@@ -146,10 +141,9 @@ final class Envelopes extends DomainContextBase {
             Arbitraries.of(Reason.values()),
             u16(),
             Arbitraries.longs())
-        .as(
-            (session, sequence, reason, leader, horizon) ->
-                new Message.Refusal(
-                    session, sequence, reason, leader, reason == Reason.EXPIRED ? horizon : 0));
+        .as((session, sequence, reason, leader, horizon) ->
+            new Message.Refusal(
+                session, sequence, reason, leader, reason == Reason.EXPIRED ? horizon : 0));
   }
 
   @Provide
@@ -205,10 +199,9 @@ final class Envelopes extends DomainContextBase {
             Arbitraries.integers(),
             messages(),
             Arbitraries.oneOf(Arbitraries.just(0), Arbitraries.integers()))
-        .as(
-            (group, sender, incarnation, message, clusterId) ->
-                new Envelope(
-                    group, isOfAClient(message) ? 0 : clusterId, sender, incarnation, message));
+        .as((group, sender, incarnation, message, clusterId) ->
+            new Envelope(
+                group, isOfAClient(message) ? 0 : clusterId, sender, incarnation, message));
   }
 
   private static boolean isOfAClient(Message message) {

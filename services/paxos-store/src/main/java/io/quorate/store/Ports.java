@@ -25,12 +25,11 @@ record Ports(List<Port> all, @Nullable ServerTls tls) {
     /** For a port on all interfaces, they have this host. */
     List<Url> urls(String anyHost) {
       return ports.stream()
-          .map(
-              port -> {
-                boolean isAny = port.socket().getAddress().isAnyLocalAddress();
-                String host = isAny ? anyHost : port.url().address().host();
-                return new Url(port.url().scheme(), new Address(host, port.socket().getPort()));
-              })
+          .map(port -> {
+            boolean isAny = port.socket().getAddress().isAnyLocalAddress();
+            String host = isAny ? anyHost : port.url().address().host();
+            return new Url(port.url().scheme(), new Address(host, port.socket().getPort()));
+          })
           .toList();
     }
   }

@@ -129,13 +129,12 @@ final class RunningStore {
             pool("metrics", 1, WAITING_SCRAPES_MAX));
     Backlogs backlogs = backlogs();
     int requestBytes = backend.limits().requestBytes();
-    probes.ifPresent(
-        each -> {
-          RpcRoutes pages = new RpcRoutes(_ -> {}, backlogs, requestBytes);
-          pages.page("/metrics", meters);
-          services.addHealthTo(pages);
-          each.serve(pages);
-        });
+    probes.ifPresent(each -> {
+      RpcRoutes pages = new RpcRoutes(_ -> {}, backlogs, requestBytes);
+      pages.page("/metrics", meters);
+      services.addHealthTo(pages);
+      each.serve(pages);
+    });
     RpcRoutes routes =
         new RpcRoutes(
             calls.andThen(new LeaderGuard(backend, config.electionTimeout())),

@@ -231,11 +231,10 @@ public final class StoreConfig {
     if (urls.isEmpty()) {
       throw new IllegalArgumentException("give at least one address for clients");
     }
-    return with(
-        next -> {
-          next.listen = parse(urls);
-          next.forgetSource("clients");
-        });
+    return with(next -> {
+      next.listen = parse(urls);
+      next.forgetSource("clients");
+    });
   }
 
   /** The address that the list of members gives clients, if it is not the one listened on. */
@@ -250,11 +249,10 @@ public final class StoreConfig {
 
   /** Serves health and meters, and no keys, also at these; with TLS only after {@code https://}. */
   public StoreConfig withProbeUrls(List<String> urls) {
-    return with(
-        next -> {
-          next.probes = parse(urls);
-          next.forgetSource("probes");
-        });
+    return with(next -> {
+      next.probes = parse(urls);
+      next.forgetSource("probes");
+    });
   }
 
   private static List<Url> parse(List<String> urls) {
@@ -279,10 +277,8 @@ public final class StoreConfig {
     if (!kept.isZero()) {
       positive("history in milliseconds", kept.toMillis());
     }
-    return with(
-        next ->
-            next.retention =
-                () -> kept.isZero() ? Optional.empty() : Optional.of(Retention.of(kept)));
+    return with(next ->
+        next.retention = () -> kept.isZero() ? Optional.empty() : Optional.of(Retention.of(kept)));
   }
 
   /** Compacts all but so many revisions, every five minutes. With zero, only clients compact. */
@@ -309,11 +305,10 @@ public final class StoreConfig {
    * @param trust the authorities of clients' certificates; null if clients need none
    */
   public StoreConfig withTls(Path certificate, Path key, @Nullable Path trust) {
-    return with(
-        next -> {
-          next.tls = () -> new ServerTls(certificate, key, trust);
-          next.forgetSource("client-tls");
-        });
+    return with(next -> {
+      next.tls = () -> new ServerTls(certificate, key, trust);
+      next.forgetSource("client-tls");
+    });
   }
 
   /** Whether the common name in a client's certificate names its user; true by default. */
@@ -331,11 +326,10 @@ public final class StoreConfig {
    * less. At the limit, puts fail until keys are deleted and the history is compacted.
    */
   public StoreConfig withMemoryBytes(long bytes) {
-    return with(
-        next -> {
-          next.memoryBytes = positive("memory", bytes);
-          next.forgetSource("memory");
-        });
+    return with(next -> {
+      next.memoryBytes = positive("memory", bytes);
+      next.forgetSource("memory");
+    });
   }
 
   /** The most compares, and operations in each branch, of a transaction; 128 by default. */

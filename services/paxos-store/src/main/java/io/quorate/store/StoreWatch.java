@@ -36,12 +36,11 @@ public final class StoreWatch implements AutoCloseable {
   StoreWatch(WatchService watches, EventExecutor loop, WatchCreateRequest request) {
     this.loop = loop;
     loop.terminationFuture().addListener(onStoreClosed);
-    onLoop(
-        () -> {
-          session = watches.open(loop, this::isAsked, this::receive);
-          session.current().create(request);
-          untilStop = watches.whenStopped(this::close);
-        });
+    onLoop(() -> {
+      session = watches.open(loop, this::isAsked, this::receive);
+      session.current().create(request);
+      untilStop = watches.whenStopped(this::close);
+    });
   }
 
   /**
@@ -102,13 +101,12 @@ public final class StoreWatch implements AutoCloseable {
           () -> waiting.completeExceptionally(StoreException.of(reason.exception())));
     }
     loop.terminationFuture().removeListener(onStoreClosed);
-    onLoop(
-        () -> {
-          untilStop.close();
-          if (session != null) {
-            session.close();
-          }
-        });
+    onLoop(() -> {
+      untilStop.close();
+      if (session != null) {
+        session.close();
+      }
+    });
   }
 
   private void onLoop(Runnable task) {

@@ -73,9 +73,8 @@ public record Gateway(String endpoint, List<String> headers) {
     String json =
         PLAIN
             .matcher(request)
-            .replaceAll(
-                text ->
-                    "'" + Base64.getEncoder().encodeToString(text.group(1).getBytes(UTF_8)) + "'")
+            .replaceAll(text ->
+                "'" + Base64.getEncoder().encodeToString(text.group(1).getBytes(UTF_8)) + "'")
             .replace('\'', '"');
     return HttpRequest.newBuilder(URI.create(endpoint + "/v3/" + path))
         .POST(HttpRequest.BodyPublishers.ofString(json));
@@ -84,13 +83,12 @@ public record Gateway(String endpoint, List<String> headers) {
   private static String readable(String json) {
     return ENCODED
         .matcher(json.replace('"', '\''))
-        .replaceAll(
-            field ->
-                Matcher.quoteReplacement(
-                    field.group(1)
-                        + "<"
-                        + new String(Base64.getDecoder().decode(field.group(2)), UTF_8)
-                        + ">"));
+        .replaceAll(field ->
+            Matcher.quoteReplacement(
+                field.group(1)
+                    + "<"
+                    + new String(Base64.getDecoder().decode(field.group(2)), UTF_8)
+                    + ">"));
   }
 
   private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {

@@ -193,13 +193,12 @@ public final class Entry {
       String written = keyed.key().text("a key");
       String name =
           knownAs(written, known)
-              .orElseThrow(
-                  () ->
-                      keyed
-                          .key()
-                          .bad(
-                              "unknown key " + quoted(written) + " in " + what,
-                              Nearest.advice(written, known, "its keys are")));
+              .orElseThrow(() ->
+                  keyed
+                      .key()
+                      .bad(
+                          "unknown key " + quoted(written) + " in " + what,
+                          Nearest.advice(written, known, "its keys are")));
       requireFirst(name, keyed.key(), fields.putIfAbsent(name, keyed));
     }
     return new Fields(this, what, fields);

@@ -29,14 +29,13 @@ public record ProgramLine(String file, int line) {
 
   /** Returns the current line of the innermost caller that is not a builder class. */
   public static ProgramLine calling(Predicate<Class<?>> builders) {
-    return STACK.walk(
-        frames ->
-            frames
-                .filter(each -> each.getDeclaringClass() != ProgramLine.class)
-                .filter(each -> !builders.test(each.getDeclaringClass()))
-                .findFirst()
-                .map(ProgramLine::of)
-                .orElseGet(() -> new ProgramLine("program", 0)));
+    return STACK.walk(frames ->
+        frames
+            .filter(each -> each.getDeclaringClass() != ProgramLine.class)
+            .filter(each -> !builders.test(each.getDeclaringClass()))
+            .findFirst()
+            .map(ProgramLine::of)
+            .orElseGet(() -> new ProgramLine("program", 0)));
   }
 
   private static ProgramLine of(StackWalker.StackFrame frame) {
@@ -60,10 +59,8 @@ public record ProgramLine(String file, int line) {
   /** Creates a table. Each key takes the source position of its value. */
   public Entry table(SequencedMap<String, Entry> fields) {
     List<Entry.Keyed> keyed = new ArrayList<>();
-    fields.forEach(
-        (key, value) ->
-            keyed.add(
-                new Entry.Keyed(new ProgramLine(value.file(), value.line()).text(key), value)));
+    fields.forEach((key, value) ->
+        keyed.add(new Entry.Keyed(new ProgramLine(value.file(), value.line()).text(key), value)));
     return table(keyed);
   }
 

@@ -35,13 +35,12 @@ public final class JsonRecords {
           RecordComponent[] all = type.getRecordComponents();
           List<Component> components =
               Arrays.stream(all)
-                  .map(
-                      each ->
-                          new Component(
-                              key(each),
-                              each.getGenericType(),
-                              MethodType.methodType(each.getType()).wrap().returnType(),
-                              each.getAccessor()))
+                  .map(each ->
+                      new Component(
+                          key(each),
+                          each.getGenericType(),
+                          MethodType.methodType(each.getType()).wrap().returnType(),
+                          each.getAccessor()))
                   .toList();
           try {
             return new Shape(
@@ -125,13 +124,12 @@ public final class JsonRecords {
   private static Map<Object, @Nullable Object> map(ParameterizedType type, Map<?, ?> fields) {
     Type[] types = type.getActualTypeArguments();
     Map<Object, @Nullable Object> map = new LinkedHashMap<>();
-    fields.forEach(
-        (field, value) -> {
-          String name = field.toString();
-          boolean isEnum = types[0] instanceof Class<?> keys && keys.isEnum();
-          Object key = isEnum ? value(types[0], name.toUpperCase(Locale.ROOT), name) : name;
-          map.put(Objects.requireNonNull(key), value(types[1], value, name));
-        });
+    fields.forEach((field, value) -> {
+      String name = field.toString();
+      boolean isEnum = types[0] instanceof Class<?> keys && keys.isEnum();
+      Object key = isEnum ? value(types[0], name.toUpperCase(Locale.ROOT), name) : name;
+      map.put(Objects.requireNonNull(key), value(types[1], value, name));
+    });
     return map;
   }
 

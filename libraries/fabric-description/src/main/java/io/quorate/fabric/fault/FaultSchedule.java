@@ -52,11 +52,10 @@ public record FaultSchedule(List<TimedFault> faults) {
     }
     return new FaultSchedule(
         kept.stream()
-            .map(
-                each ->
-                    each.until() == null || isPossible(each.until(), kept)
-                        ? each
-                        : each.lastingUntilHealed())
+            .map(each ->
+                each.until() == null || isPossible(each.until(), kept)
+                    ? each
+                    : each.lastingUntilHealed())
             .toList());
   }
 

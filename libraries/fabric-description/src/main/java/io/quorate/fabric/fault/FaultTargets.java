@@ -157,9 +157,8 @@ final class FaultTargets {
         List<String> written = of(each);
         List<NthFrame> frames =
             each.frames().stream()
-                .map(
-                    frame ->
-                        new NthFrame(ends.get(written.indexOf(frame.sender())), frame.number()))
+                .map(frame ->
+                    new NthFrame(ends.get(written.indexOf(frame.sender())), frame.number()))
                 .toList();
         yield new Fault.Frames(link, each.harm(), frames, each.delayNs());
       }

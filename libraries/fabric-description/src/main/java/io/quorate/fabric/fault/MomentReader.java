@@ -108,11 +108,10 @@ final class MomentReader {
         : groups.stream()
             .filter(each -> each.id() == Integer.parseInt(id))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    entry.bad(
-                        "there is no group " + id,
-                        "the groups are " + groups.stream().map(PaxosGroup::id).toList()));
+            .orElseThrow(() ->
+                entry.bad(
+                    "there is no group " + id,
+                    "the groups are " + groups.stream().map(PaxosGroup::id).toList()));
   }
 
   private int named(PaxosGroup group) {

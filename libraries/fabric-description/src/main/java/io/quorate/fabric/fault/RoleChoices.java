@@ -51,9 +51,8 @@ public final class RoleChoices {
   /** Returns the Paxos members that the fault targets by name, such as S1, rather than by role. */
   List<String> namedMembers() {
     return written.stream()
-        .filter(
-            name ->
-                fabric.services().stream().anyMatch(each -> each.group().members().contains(name)))
+        .filter(name ->
+            fabric.services().stream().anyMatch(each -> each.group().members().contains(name)))
         .toList();
   }
 

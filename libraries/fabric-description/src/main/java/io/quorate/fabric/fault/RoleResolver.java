@@ -101,14 +101,13 @@ public final class RoleResolver {
       named.add(previous);
     }
     List<RoleChoices.Choice> found =
-        choices.among(
-            role ->
-                switch (role.kind()) {
-                  case LEADER ->
-                      Stream.ofNullable(once.apply(role.groups().getFirst()).leader()).toList();
-                  case FOLLOWER -> ranked(once.apply(role.groups().getFirst()).followers(), named);
-                  case PREVIOUS -> Stream.ofNullable(previous).toList();
-                });
+        choices.among(role ->
+            switch (role.kind()) {
+              case LEADER ->
+                  Stream.ofNullable(once.apply(role.groups().getFirst()).leader()).toList();
+              case FOLLOWER -> ranked(once.apply(role.groups().getFirst()).followers(), named);
+              case PREVIOUS -> Stream.ofNullable(previous).toList();
+            });
     return found.isEmpty() ? null : found.getFirst();
   }
 

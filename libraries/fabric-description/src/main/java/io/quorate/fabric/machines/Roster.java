@@ -114,11 +114,8 @@ public final class Roster {
     }
     return Founding.of(
         part.machines().names().stream()
-            .map(
-                name ->
-                    name.equals(part.name())
-                        ? disk
-                        : Objects.requireNonNull(reports.get(name)).disk())
+            .map(name ->
+                name.equals(part.name()) ? disk : Objects.requireNonNull(reports.get(name)).disk())
             .toList());
   }
 
@@ -144,10 +141,9 @@ public final class Roster {
     return reports.entrySet().stream()
         .filter(each -> each.getValue().setup().version().matches("0\\.[1-7]\\..*"))
         .findFirst()
-        .map(
-            each ->
-                "%s runs version %s, with which %s cannot work; stop all machines, and upgrade them together"
-                    .formatted(each.getKey(), each.getValue().setup().version(), setup.version()));
+        .map(each ->
+            "%s runs version %s, with which %s cannot work; stop all machines, and upgrade them together"
+                .formatted(each.getKey(), each.getValue().setup().version(), setup.version()));
   }
 
   private boolean namesOwnDisk(Founding other) {
@@ -189,11 +185,10 @@ public final class Roster {
     }
     return difference(other.name(), report.setup())
         .or(() -> foreignFounding(other.name(), report.founding()))
-        .or(
-            () ->
-                founding == null && report.founding() == null
-                    ? tunnelProblem(other)
-                    : Optional.empty());
+        .or(() ->
+            founding == null && report.founding() == null
+                ? tunnelProblem(other)
+                : Optional.empty());
   }
 
   private Optional<String> difference(String other, MachineReport.Setup theirs) {

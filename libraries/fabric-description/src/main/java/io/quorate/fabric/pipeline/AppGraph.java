@@ -75,20 +75,17 @@ final class AppGraph {
     return apps.values().stream()
         .filter(each -> edge.to().equals(String.valueOf(each.table())))
         .findFirst()
-        .map(
-            each ->
-                edge.where()
-                    .bad(
-                        Entry.quoted(edge.to())
-                            + " is a table number, but an edge must name an app",
-                        "write " + each.name()))
-        .orElseGet(
-            () ->
-                edge.where()
-                    .bad(
-                        "%s leads to %s, but no app has that name"
-                            .formatted(Entry.quoted(from.name()), Entry.quoted(edge.to())),
-                        Nearest.advice(edge.to(), apps.sequencedKeySet(), "the apps are")));
+        .map(each ->
+            edge.where()
+                .bad(
+                    Entry.quoted(edge.to()) + " is a table number, but an edge must name an app",
+                    "write " + each.name()))
+        .orElseGet(() ->
+            edge.where()
+                .bad(
+                    "%s leads to %s, but no app has that name"
+                        .formatted(Entry.quoted(from.name()), Entry.quoted(edge.to())),
+                    Nearest.advice(edge.to(), apps.sequencedKeySet(), "the apps are")));
   }
 
   /** A topological order; ties keep the order of the file. */
@@ -232,13 +229,12 @@ final class AppGraph {
     String root = root();
     return apps.values().stream()
         .filter(each -> !each.name().equals(root) && !isLedTo(each.name()))
-        .map(
-            each ->
-                each.where()
-                    .bad(
-                        "no app leads to " + Entry.quoted(each.name()),
-                        "add it to the goto of an app, or remove it")
-                    .getMessage())
+        .map(each ->
+            each.where()
+                .bad(
+                    "no app leads to " + Entry.quoted(each.name()),
+                    "add it to the goto of an app, or remove it")
+                .getMessage())
         .toList();
   }
 

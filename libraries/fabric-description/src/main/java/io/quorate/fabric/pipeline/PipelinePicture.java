@@ -144,12 +144,11 @@ public final class PipelinePicture {
   private static String escaped(String text) {
     StringBuilder escaped = new StringBuilder();
     text.codePoints()
-        .forEach(
-            point ->
-                escaped.append(
-                    point < ' ' || point > '~' || "&<>\"'".indexOf(point) >= 0
-                        ? String.format(Locale.ROOT, "&#%s;", point)
-                        : Character.toString(point)));
+        .forEach(point ->
+            escaped.append(
+                point < ' ' || point > '~' || "&<>\"'".indexOf(point) >= 0
+                    ? String.format(Locale.ROOT, "&#%s;", point)
+                    : Character.toString(point)));
     return escaped.toString();
   }
 }

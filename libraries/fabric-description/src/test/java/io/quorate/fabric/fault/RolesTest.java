@@ -141,9 +141,8 @@ final class RolesTest {
         "campus # crash: leader # a plain network has no roles",
       })
   void anImpossibleRoleIsRefused(String name, String fault, String message) {
-    assertThatThrownBy(
-            () ->
-                TestFabrics.faults("faults: [{at: 1s, " + fault + "}]", TestFabrics.shipped(name)))
+    assertThatThrownBy(() ->
+            TestFabrics.faults("faults: [{at: 1s, " + fault + "}]", TestFabrics.shipped(name)))
         .isInstanceOf(BadFile.class)
         .hasMessageContaining(message);
   }

@@ -155,13 +155,10 @@ class PipelineProperties {
     long strays =
         apps.stream()
             .skip(1)
-            .filter(
-                app ->
-                    apps.stream()
-                        .noneMatch(
-                            other ->
-                                other.gotos().contains(app.name())
-                                    || other.lookups().contains(app.name())))
+            .filter(app ->
+                apps.stream()
+                    .noneMatch(other ->
+                        other.gotos().contains(app.name()) || other.lookups().contains(app.name())))
             .count();
     assertThat(design.warnings()).hasSize((int) strays);
   }

@@ -38,12 +38,11 @@ public record Lookup(int table, @Nullable Flow matched, @Nullable Flow nearest, 
             ? ""
             : differing(nearest.match(), key).stream()
                 .filter(field -> field.prerequisite.holds(key))
-                .map(
-                    field ->
-                        field.matchName()
-                            + "="
-                            + FieldValue.text(
-                                field, key.wide(field), Bits128.ones(field.bits()), names))
+                .map(field ->
+                    field.matchName()
+                        + "="
+                        + FieldValue.text(
+                            field, key.wide(field), Bits128.ones(field.bits()), names))
                 .collect(Collectors.joining(","));
     return new Lookup(table, matched, nearest, actual);
   }

@@ -116,9 +116,8 @@ public final class Pipeline {
       Consumer<Lookup> lookups) {
     begin();
     PipelineExecution traced = new PipelineExecution(this, outputs);
-    traced.traceTo(
-        (number, found, key) ->
-            lookups.accept(Lookup.of(number, found, table(number).entries(), key, names)));
+    traced.traceTo((number, found, key) ->
+        lookups.accept(Lookup.of(number, found, table(number).entries(), key, names)));
     return traced.run(frame, inPort, tunnel, firstTable, nowNs) >= 0;
   }
 

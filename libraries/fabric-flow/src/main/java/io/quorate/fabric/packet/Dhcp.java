@@ -148,15 +148,14 @@ public final class Dhcp {
     BigEndian.put32(fixed, COOKIE, MAGIC);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     out.writeBytes(fixed);
-    options.forEach(
-        (code, value) -> {
-          for (int at = 0; at < value.length; at += OPTION_BYTES_MAX) {
-            int length = Math.min(OPTION_BYTES_MAX, value.length - at);
-            out.write(code);
-            out.write(length);
-            out.write(value, at, length);
-          }
-        });
+    options.forEach((code, value) -> {
+      for (int at = 0; at < value.length; at += OPTION_BYTES_MAX) {
+        int length = Math.min(OPTION_BYTES_MAX, value.length - at);
+        out.write(code);
+        out.write(length);
+        out.write(value, at, length);
+      }
+    });
     out.write(END);
     return Arrays.copyOf(out.toByteArray(), Math.max(BYTES_MIN, out.size()));
   }

@@ -140,11 +140,10 @@ class FlowSyntaxTest {
             "meter=1,kbps,bands=type=drop", "each band needs a rate",
             "meter=1,kbps,bands=type=drop,rate=1,burst_size=3",
                 "only if the meter has the flag 'burst'");
-    wrong.forEach(
-        (text, reason) ->
-            assertThatExceptionOfType(FlowSyntaxException.class)
-                .isThrownBy(() -> FlowSyntax.meter(text))
-                .withMessageContaining(reason));
+    wrong.forEach((text, reason) ->
+        assertThatExceptionOfType(FlowSyntaxException.class)
+            .isThrownBy(() -> FlowSyntax.meter(text))
+            .withMessageContaining(reason));
   }
 
   @Test

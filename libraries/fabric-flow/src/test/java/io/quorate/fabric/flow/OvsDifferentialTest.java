@@ -104,7 +104,8 @@ class OvsDifferentialTest {
             ovs  %s
             ours %s
             %s
-            %s"""
+            %s\
+            """
                 .formatted(
                     replay, inPort, hex, expected, left, groups, ours.pipeline.dump(Names.NONE)));
       }

@@ -102,12 +102,11 @@ class OvsTraceCasesTest {
   private static SortedMap<Integer, List<String>> expected(Map<String, Object> one, Case built) {
     SortedMap<Integer, List<String>> expected = new TreeMap<>();
     DatapathActions.run(OvsCases.text(one, "expected"), built.frame())
-        .forEach(
-            (port, frames) -> {
-              Integer number = built.openFlowPorts().get(port);
-              require(number != null, "a port that is not listed");
-              expected.put(number, frames);
-            });
+        .forEach((port, frames) -> {
+          Integer number = built.openFlowPorts().get(port);
+          require(number != null, "a port that is not listed");
+          expected.put(number, frames);
+        });
     return expected;
   }
 

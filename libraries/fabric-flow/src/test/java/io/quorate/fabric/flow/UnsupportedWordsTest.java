@@ -104,12 +104,11 @@ final class UnsupportedWordsTest {
   private static void refused(String flow) {
     assertThatExceptionOfType(FlowSyntaxException.class)
         .isThrownBy(() -> FlowSyntax.flow(flow, Names.NONE))
-        .satisfies(
-            e -> {
-              String told = String.valueOf(e.getMessage());
-              assertThat(told).startsWith("'").doesNotContain("\n");
-              assertThat(GENERAL).noneMatch(told::contains);
-            });
+        .satisfies(e -> {
+          String told = String.valueOf(e.getMessage());
+          assertThat(told).startsWith("'").doesNotContain("\n");
+          assertThat(GENERAL).noneMatch(told::contains);
+        });
   }
 
   @ParameterizedTest

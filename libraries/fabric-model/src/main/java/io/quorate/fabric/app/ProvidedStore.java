@@ -58,11 +58,10 @@ public non-sealed interface ProvidedStore extends Application {
   static ProvidedStore load(String subject) {
     return ServiceLoader.load(ProvidedStore.class, ProvidedStore.class.getClassLoader())
         .findFirst()
-        .orElseThrow(
-            () ->
-                BadFile.whole(
-                    subject,
-                    "the store is not on the class path",
-                    "add the dependency io.quorate:simulations"));
+        .orElseThrow(() ->
+            BadFile.whole(
+                subject,
+                "the store is not on the class path",
+                "add the dependency io.quorate:simulations"));
   }
 }

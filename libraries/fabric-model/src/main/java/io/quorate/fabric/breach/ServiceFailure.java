@@ -54,14 +54,13 @@ public final class ServiceFailure extends RuntimeException {
         Stream.of(thrown.getStackTrace())
             .takeWhile(each -> !each.getClassName().equals("io.quorate.fabric.app.OwnService"))
             .filter(each -> !each.getClassName().matches(OTHERS))
-            .map(
-                each ->
-                    "%s.%s(%s:%s)"
-                        .formatted(
-                            each.getClassName(),
-                            each.getMethodName(),
-                            each.getFileName(),
-                            each.getLineNumber()))
+            .map(each ->
+                "%s.%s(%s:%s)"
+                    .formatted(
+                        each.getClassName(),
+                        each.getMethodName(),
+                        each.getFileName(),
+                        each.getLineNumber()))
             .distinct()
             .limit(FRAMES_MAX)
             .toList();

@@ -127,11 +127,10 @@ final class Circumstances {
             && stored.writes(RecordedLabels.Stored.VOTE)
             && RecordedLabels.votes(stored.record()).stream()
                 .noneMatch(vote -> vote.ballot().equals(ballot))
-            && step.has(
-                each ->
-                    each.isWrite()
-                        && each.event.slot() == stored.event.slot()
-                        && RecordedLabels.isOwnVote(each.record()));
+            && step.has(each ->
+                each.isWrite()
+                    && each.event.slot() == stored.event.slot()
+                    && RecordedLabels.isOwnVote(each.record()));
     return stored != null && isOlder ? "its own is the " + stored.record() : "";
   }
 
@@ -141,14 +140,13 @@ final class Circumstances {
     Occurrence earlier =
         origin == null || !suspects.touches(origin)
             ? null
-            : last(
-                each ->
-                    isAtNode(each)
-                        && each.isArrival()
-                        && each.position < step.start()
-                        && each.origin != null
-                        && each.origin.node().equals(origin.node())
-                        && each.origin.event.text().equals(origin.event.text()));
+            : last(each ->
+                isAtNode(each)
+                    && each.isArrival()
+                    && each.position < step.start()
+                    && each.origin != null
+                    && each.origin.node().equals(origin.node())
+                    && each.origin.event.text().equals(origin.event.text()));
     return earlier == null
         ? ""
         : "it had the same message already at " + Words.seconds(earlier.event.timeNs());
@@ -169,12 +167,11 @@ final class Circumstances {
   }
 
   private @Nullable Occurrence lastWrite(String node, int before) {
-    return last(
-        each ->
-            each.isWrite()
-                && suspects.touches(each)
-                && each.node().equals(node)
-                && each.position < before);
+    return last(each ->
+        each.isWrite()
+            && suspects.touches(each)
+            && each.node().equals(node)
+            && each.position < before);
   }
 
   /** The last time that a node's state came from elsewhere than the log's next slot. */
@@ -198,19 +195,17 @@ final class Circumstances {
       }
     }
     Map<String, List<String>> alike = new LinkedHashMap<>();
-    byMember.forEach(
-        (member, records) ->
-            alike
-                .computeIfAbsent(String.join(", ", records.values()), _ -> new ArrayList<>())
-                .add(member));
+    byMember.forEach((member, records) ->
+        alike
+            .computeIfAbsent(String.join(", ", records.values()), _ -> new ArrayList<>())
+            .add(member));
     return alike.keySet().stream().allMatch(String::isEmpty)
         ? ""
         : alike.entrySet().stream()
-            .map(
-                each ->
-                    Words.list(each.getValue())
-                        + ": "
-                        + (each.getKey().isEmpty() ? "nothing" : each.getKey()))
+            .map(each ->
+                Words.list(each.getValue())
+                    + ": "
+                    + (each.getKey().isEmpty() ? "nothing" : each.getKey()))
             .collect(Collectors.joining("; ", "Written about slot " + slot + " by ", "."));
   }
 

@@ -53,13 +53,12 @@ final class Confirmations {
 
   private String answer(Occurrence ack, Occurrence read) {
     Occurrence heartbeat =
-        graph.last(
-            each ->
-                each.sends(EtherType.TRUST)
-                    && each.event.ballot().equals(ack.event.ballot())
-                    && RecordedLabels.heartbeat(each.label())
-                        .equals(RecordedLabels.heartbeat(ack.label()))
-                    && each.hops.stream().anyMatch(hop -> hop.reaches(ack.sender())));
+        graph.last(each ->
+            each.sends(EtherType.TRUST)
+                && each.event.ballot().equals(ack.event.ballot())
+                && RecordedLabels.heartbeat(each.label())
+                    .equals(RecordedLabels.heartbeat(ack.label()))
+                && each.hops.stream().anyMatch(hop -> hop.reaches(ack.sender())));
     Occurrence left = ack.origin;
     if (heartbeat == null || left == null) {
       return "%s last sent %s".formatted(ack.sender(), ack.label());

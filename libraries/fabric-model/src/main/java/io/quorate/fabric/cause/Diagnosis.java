@@ -57,11 +57,10 @@ final class Diagnosis {
             culprit.first().isSync() ? lastWrite(culprit) : Optional.<CausalStep>empty(),
             last(step -> step.has(Kind.FAULT) && hosts.contains(step.node()) && !step.endsAFault()),
             last(step -> step.has(this::isAboutAHost)),
-            last(
-                step ->
-                    step.has(Kind.ELECTION)
-                        && step.has(each -> each.sends(EtherType.HANDOVER))
-                        && !culprit.has(suspects::touches)),
+            last(step ->
+                step.has(Kind.ELECTION)
+                    && step.has(each -> each.sends(EtherType.HANDOVER))
+                    && !culprit.has(suspects::touches)),
             last(step -> step.has(each -> each.kind() == Kind.CHOSEN && suspects.touches(each))),
             last(step -> isSuspect(step) && step.has(Occurrence::replacesState)),
             lastAct(culprit.node(), culprit),
@@ -112,10 +111,9 @@ final class Diagnosis {
         .slowest()
         .flatMap(member -> last(step -> step.node().equals(member) && step.has(Kind.DELIVERED)))
         .map(step -> stalled(step, "; it delivers no more, while others reach slot " + (most - 1)))
-        .or(
-            () ->
-                last(step -> step.has(Kind.DELIVERED))
-                    .map(step -> stalled(step, "; no member delivers after that")));
+        .or(() ->
+            last(step -> step.has(Kind.DELIVERED))
+                .map(step -> stalled(step, "; no member delivers after that")));
   }
 
   /** Who has delivered the named request. */
@@ -161,11 +159,10 @@ final class Diagnosis {
   }
 
   private Optional<CausalStep> lastWrite(CausalStep before) {
-    return last(
-        step ->
-            step.node().equals(before.node())
-                && step.start() < before.start()
-                && step.has(Occurrence::isWrite));
+    return last(step ->
+        step.node().equals(before.node())
+            && step.start() < before.start()
+            && step.has(Occurrence::isWrite));
   }
 
   private static String kinds(CausalStep step) {
@@ -205,11 +202,10 @@ final class Diagnosis {
 
   /** What a node last did about the suspects' slots, before a step. */
   private Optional<CausalStep> lastAct(String node, CausalStep before) {
-    return last(
-        step ->
-            step.node().equals(node)
-                && step.start() < before.start()
-                && step.has(each -> each.kind() != Kind.RECEIVE && suspects.touches(each)));
+    return last(step ->
+        step.node().equals(node)
+            && step.start() < before.start()
+            && step.has(each -> each.kind() != Kind.RECEIVE && suspects.touches(each)));
   }
 
   private Optional<CausalStep> last(Predicate<CausalStep> test) {

@@ -66,12 +66,10 @@ final class EarlierVotes {
   String text() {
     Map<String, List<String>> alike = new LinkedHashMap<>();
     votes()
-        .forEach(
-            (member, vote) ->
-                alike
-                    .computeIfAbsent(
-                        " voted in " + ballot(vote) + fate(vote), _ -> new ArrayList<>())
-                    .add(member));
+        .forEach((member, vote) ->
+            alike
+                .computeIfAbsent(" voted in " + ballot(vote) + fate(vote), _ -> new ArrayList<>())
+                .add(member));
     return alike.isEmpty()
         ? ""
         : "A new leader must propose the vote of the highest ballot among its quorum's promises. In slot %s, %s."
@@ -83,11 +81,10 @@ final class EarlierVotes {
   }
 
   private List<Occurrence> pages(String member) {
-    return graph.all(
-        each ->
-            each.reaches(proposal.node(), EtherType.PROMISE)
-                && each.sender().equals(member)
-                && each.event.ballot().equals(proposal.event.ballot()));
+    return graph.all(each ->
+        each.reaches(proposal.node(), EtherType.PROMISE)
+            && each.sender().equals(member)
+            && each.event.ballot().equals(proposal.event.ballot()));
   }
 
   private String fate(Occurrence vote) {

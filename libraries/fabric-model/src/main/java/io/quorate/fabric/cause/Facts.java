@@ -30,11 +30,10 @@ final class Facts {
   /** For a lack of progress, the most telling first. */
   List<String> ofStall() {
     Occurrence asked =
-        graph.last(
-            each ->
-                each.isArrival()
-                    && suspects.members().contains(each.node())
-                    && suspects.isOfNamedRequest(each));
+        graph.last(each ->
+            each.isArrival()
+                && suspects.members().contains(each.node())
+                && suspects.isOfNamedRequest(each));
     Stream<String> nodes =
         Stream.concat(
             Stream.of(asked == null ? step.node() : asked.node()), graph.slowest().stream());

@@ -36,11 +36,10 @@ final class HostHistories {
 
   private static String history(EventGraph graph, String host) {
     Occurrence emptied =
-        graph.last(
-            each ->
-                each.kind() == Kind.FAULT
-                    && each.node().equals(host)
-                    && each.type().matches("crash|reboot"));
+        graph.last(each ->
+            each.kind() == Kind.FAULT
+                && each.node().equals(host)
+                && each.type().matches("crash|reboot"));
     List<String> notes =
         graph.all(each -> each.kind() == Kind.NOTE && each.type().equals(host)).stream()
             .filter(each -> emptied == null || each.position > emptied.position)

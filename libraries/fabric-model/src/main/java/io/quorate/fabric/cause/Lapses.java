@@ -128,20 +128,19 @@ final class Lapses {
   private Stream<Blame> staleVotes() {
     return steps.stream()
         .filter(won -> won.becomes("leader") && won.parent != null)
-        .flatMap(
-            won -> {
-              CausalStep candidacy = candidacyOf(won);
-              CausalStep asked = won.parent == null ? null : won.parent.parent;
-              boolean isStale =
-                  asked != null
-                      && asked.node().equals(won.node())
-                      && !candidacy.equals(won)
-                      && asked.last().position < candidacy.start();
-              String remark = ", although that answers an earlier candidacy";
-              return isStale
-                  ? Stream.of(Blame.probable(won, remark, won.parent, candidacy, asked))
-                  : Stream.empty();
-            });
+        .flatMap(won -> {
+          CausalStep candidacy = candidacyOf(won);
+          CausalStep asked = won.parent == null ? null : won.parent.parent;
+          boolean isStale =
+              asked != null
+                  && asked.node().equals(won.node())
+                  && !candidacy.equals(won)
+                  && asked.last().position < candidacy.start();
+          String remark = ", although that answers an earlier candidacy";
+          return isStale
+              ? Stream.of(Blame.probable(won, remark, won.parent, candidacy, asked))
+              : Stream.empty();
+        });
   }
 
   /** A message that a later one has overtaken sets its receiver back. */
@@ -246,17 +245,16 @@ final class Lapses {
   private Optional<Blame> takeOver(CausalStep first, CausalStep second, long slot) {
     return electionBefore(second)
         .filter(won -> won.start() > first.start())
-        .map(
-            won ->
-                new Blame(
-                    "It has gone wrong by",
-                    won,
-                    "; its log replaces the value that %s delivered in slot %s at %s, so either this election or that delivery is wrong"
-                        .formatted(first.node(), slot, Words.seconds(first.timeNs())),
-                    Stream.concat(
-                            Stream.of(won.parent, first, first.parent).flatMap(Stream::ofNullable),
-                            behind(first))
-                        .toList()));
+        .map(won ->
+            new Blame(
+                "It has gone wrong by",
+                won,
+                "; its log replaces the value that %s delivered in slot %s at %s, so either this election or that delivery is wrong"
+                    .formatted(first.node(), slot, Words.seconds(first.timeNs())),
+                Stream.concat(
+                        Stream.of(won.parent, first, first.parent).flatMap(Stream::ofNullable),
+                        behind(first))
+                    .toList()));
   }
 
   /** The election of the step's node if it leads, or else of the sender of its message. */

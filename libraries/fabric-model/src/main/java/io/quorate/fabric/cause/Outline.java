@@ -114,21 +114,19 @@ final class Outline {
     Map<String, Set<String>> byValue = new LinkedHashMap<>();
     events.stream()
         .filter(each -> each.kind() == Kind.DELIVERED)
-        .forEach(
-            each ->
-                byValue
-                    .computeIfAbsent(Narration.delivery(each.event), _ -> new LinkedHashSet<>())
-                    .add(each.node()));
+        .forEach(each ->
+            byValue
+                .computeIfAbsent(Narration.delivery(each.event), _ -> new LinkedHashSet<>())
+                .add(each.node()));
     List<String> clauses = new ArrayList<>();
-    byValue.forEach(
-        (what, nodes) ->
-            clauses.add(
-                Words.list(List.copyOf(nodes))
-                    + " "
-                    + (nodes.size() == 1
-                        ? what
-                        : what.replaceFirst("^delivers", "deliver")
-                            .replaceFirst("^applies", "apply"))));
+    byValue.forEach((what, nodes) ->
+        clauses.add(
+            Words.list(List.copyOf(nodes))
+                + " "
+                + (nodes.size() == 1
+                    ? what
+                    : what.replaceFirst("^delivers", "deliver")
+                        .replaceFirst("^applies", "apply"))));
     if (clauses.size() > NAMED_MAX) {
       int more = clauses.size() - NAMED_MAX;
       clauses.subList(0, more).clear();

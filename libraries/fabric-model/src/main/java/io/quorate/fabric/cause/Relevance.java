@@ -100,11 +100,10 @@ final class Relevance {
   private void markTouching() {
     for (CausalStep step : steps) {
       boolean decides =
-          step.has(
-              each ->
-                  suspects.touches(each)
-                      && (each.kind() == Kind.CHOSEN
-                          || (each.kind() == Kind.DELIVERED && isSuspect(step))));
+          step.has(each ->
+              suspects.touches(each)
+                  && (each.kind() == Kind.CHOSEN
+                      || (each.kind() == Kind.DELIVERED && isSuspect(step))));
       if (decides) {
         mark(step, Reason.DECIDES_THE_SLOT);
       } else if (acts(step) || hears(step)) {
@@ -151,16 +150,14 @@ final class Relevance {
   }
 
   private static boolean changesState(CausalStep step) {
-    return step.has(
-        each ->
-            switch (each.kind()) {
-              case STATE -> !each.formerRole.isEmpty();
-              case NOTE ->
-                  each.event.ballot().isEmpty()
-                      && !each.event.text().startsWith(PaxosLabels.BY_LEASE);
-              case DELIVERED -> each.type().equals("installed") || each.type().equals("applies");
-              default -> false;
-            });
+    return step.has(each ->
+        switch (each.kind()) {
+          case STATE -> !each.formerRole.isEmpty();
+          case NOTE ->
+              each.event.ballot().isEmpty() && !each.event.text().startsWith(PaxosLabels.BY_LEASE);
+          case DELIVERED -> each.type().equals("installed") || each.type().equals("applies");
+          default -> false;
+        });
   }
 
   private void markLast(List<CausalStep> latestFirst, Predicate<CausalStep> test, Reason reason) {

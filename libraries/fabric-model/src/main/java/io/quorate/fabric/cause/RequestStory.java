@@ -108,11 +108,10 @@ final class RequestStory {
     return IntStream.concat(
             graph.events().stream()
                 .filter(suspects::hasRequestOf)
-                .filter(
-                    each ->
-                        fabric == null
-                            || hosts.contains(each.node())
-                            || hosts.contains(each.event.peer()))
+                .filter(each ->
+                    fabric == null
+                        || hosts.contains(each.node())
+                        || hosts.contains(each.event.peer()))
                 .mapToInt(each -> each.position),
             sentences.stream().flatMap(each -> each.events().stream()).mapToInt(each -> each))
         .distinct()

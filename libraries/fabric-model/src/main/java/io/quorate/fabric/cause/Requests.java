@@ -60,11 +60,10 @@ final class Requests {
   /** The ids of the operations whose requests have these names. */
   List<Integer> operations(Set<String> names) {
     return IntStream.range(0, history.size())
-        .filter(
-            id -> {
-              Request request = of(id);
-              return request != null && names.contains(request.sent.event.requestName());
-            })
+        .filter(id -> {
+          Request request = of(id);
+          return request != null && names.contains(request.sent.event.requestName());
+        })
         .boxed()
         .toList();
   }

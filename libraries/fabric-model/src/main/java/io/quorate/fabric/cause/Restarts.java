@@ -17,12 +17,11 @@ final class Restarts {
   /** A remark on the restarts and snapshots of a node between two of its events; may be empty. */
   static String between(EventGraph graph, Occurrence from, Occurrence to) {
     Occurrence found =
-        graph.last(
-            each ->
-                each.replacesState()
-                    && each.node().equals(from.node())
-                    && each.position > from.position
-                    && each.position < to.position);
+        graph.last(each ->
+            each.replacesState()
+                && each.node().equals(from.node())
+                && each.position > from.position
+                && each.position < to.position);
     return found == null ? "" : " (in between, it" + found.replacement() + ")";
   }
 
@@ -45,13 +44,10 @@ final class Restarts {
             .limit(FAULTS_MAX)
             .toList();
     Occurrence start =
-        graph.last(
-            each ->
-                each.node().equals(node)
-                    && each.position < found.position
-                    && (each.isArrival()
-                        || each.kind() == Kind.SEND
-                        || each.event.timeNs() < atNs));
+        graph.last(each ->
+            each.node().equals(node)
+                && each.position < found.position
+                && (each.isArrival() || each.kind() == Kind.SEND || each.event.timeNs() < atNs));
     return "Before its restart at %s, %s had written %s%s. Then it %s%s."
         .formatted(
             found.time(),
@@ -65,11 +61,10 @@ final class Restarts {
   /** A crash may follow a write in the same nanosecond as the restart; a start writes no vote. */
   private static int lastOfOldLife(EventGraph graph, Occurrence last, Occurrence found) {
     Occurrence write =
-        graph.last(
-            each ->
-                each.node().equals(found.node())
-                    && each.position < found.position
-                    && (each.writes(Stored.VOTE) || each.writes(Stored.DECISION)));
+        graph.last(each ->
+            each.node().equals(found.node())
+                && each.position < found.position
+                && (each.writes(Stored.VOTE) || each.writes(Stored.DECISION)));
     return Math.max(last.position, write == null ? 0 : write.position);
   }
 

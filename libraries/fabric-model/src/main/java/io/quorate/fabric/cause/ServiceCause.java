@@ -52,12 +52,11 @@ final class ServiceCause {
     int failedAt = failed.isEmpty() ? Integer.MAX_VALUE : places[failed.getFirst()];
     List<Integer> earlier =
         IntStream.range(0, history.size())
-            .filter(
-                id ->
-                    places[id] < failedAt
-                        || (places[id] == failedAt
-                            && failedAt < Integer.MAX_VALUE
-                            && id < failed.getFirst()))
+            .filter(id ->
+                places[id] < failedAt
+                    || (places[id] == failedAt
+                        && failedAt < Integer.MAX_VALUE
+                        && id < failed.getFirst()))
             .boxed()
             .sorted(Comparator.comparingInt(id -> places[id]))
             .toList();

@@ -47,12 +47,11 @@ final class Tallies {
       hostsAt.computeIfAbsent(host.attachedTo(), _ -> new ArrayList<>()).add(host.name());
     }
     List<String> parts = new ArrayList<>();
-    hostsAt.forEach(
-        (at, names) -> {
-          long arrived = events.stream().filter(each -> isReply(each, at, edge)).count();
-          String number = at.equals(edge) ? "an unknown number" : times(arrived);
-          parts.add("%s from %s (for %s)".formatted(number, at, Words.list(names)));
-        });
+    hostsAt.forEach((at, names) -> {
+      long arrived = events.stream().filter(each -> isReply(each, at, edge)).count();
+      String number = at.equals(edge) ? "an unknown number" : times(arrived);
+      parts.add("%s from %s (for %s)".formatted(number, at, Words.list(names)));
+    });
     long sent = count(events, Kind.REQUEST) + count(events, Kind.RETRY);
     return ("Members pass their hosts' replies to the client's switch %s, which may answer once %s. For %s, which was sent %s, it has had"
             + " these replies: %s.")
@@ -123,11 +122,8 @@ final class Tallies {
     List<String> answers =
         own.subList(began, own.size()).stream()
             .filter(each -> each.isArrival() && each.type().equals(type))
-            .map(
-                each ->
-                    (each.origin == null ? type : each.origin.event.text())
-                        + " from "
-                        + each.sender())
+            .map(each ->
+                (each.origin == null ? type : each.origin.event.text()) + " from " + each.sender())
             .toList();
     if (answers.size() == 1 && step.becomes("leader") && quorum(step).isEmpty()) {
       return ""; // The step itself says that.

@@ -49,9 +49,8 @@ final class Traffic {
     List<String> fates =
         last.hops.stream()
             .filter(each -> each.kind() == Kind.DROP || each.isArrival())
-            .map(
-                each ->
-                    each.kind() == Kind.DROP ? "lost: " + each.mishap() : "reached " + each.node())
+            .map(each ->
+                each.kind() == Kind.DROP ? "lost: " + each.mishap() : "reached " + each.node())
             .toList();
     return "No member delivers slot %s. %s sent %s %s at %s (%s), and nobody has proposed for that slot since."
         .formatted(
@@ -67,25 +66,22 @@ final class Traffic {
   String ofSameType(CausalStep step) {
     Occurrence first = step.first();
     List<Occurrence> hops =
-        graph.all(
-            each ->
-                each.origin != null
-                    && each.type().equals(first.type())
-                    && (each.reaches(step.node())
-                        || (each.kind() == Kind.DROP
-                            && each.event.detail().to().equals(step.node()))));
+        graph.all(each ->
+            each.origin != null
+                && each.type().equals(first.type())
+                && (each.reaches(step.node())
+                    || (each.kind() == Kind.DROP && each.event.detail().to().equals(step.node()))));
     if (!first.isArrival() || hops.size() < 2) {
       return "";
     }
     return hops.stream()
         .skip(Math.max(0, hops.size() - LISTED_MAX))
-        .map(
-            each ->
-                "%s from %s%s"
-                    .formatted(
-                        each.label(),
-                        each.sender(),
-                        each.kind() == Kind.DROP ? " was lost" : " arrived at " + each.time()))
+        .map(each ->
+            "%s from %s%s"
+                .formatted(
+                    each.label(),
+                    each.sender(),
+                    each.kind() == Kind.DROP ? " was lost" : " arrived at " + each.time()))
         .collect(Collectors.joining("; ", "The last such messages for " + step.node() + ": ", "."));
   }
 
@@ -117,17 +113,14 @@ final class Traffic {
     List<String> all = List.copyOf(fates.keySet());
     List<String> shown =
         all.stream()
-            .filter(
-                each ->
-                    (each + " ").contains("= " + request + " ")
-                        || all.indexOf(each) >= all.size() - 3)
-            .map(
-                each ->
-                    "%s (%s)"
-                        .formatted(
-                            each,
-                            Words.list(
-                                fates.getOrDefault(each, List.of()).stream().distinct().toList())))
+            .filter(each ->
+                (each + " ").contains("= " + request + " ") || all.indexOf(each) >= all.size() - 3)
+            .map(each ->
+                "%s (%s)"
+                    .formatted(
+                        each,
+                        Words.list(
+                            fates.getOrDefault(each, List.of()).stream().distinct().toList())))
             .toList();
     return shown.isEmpty()
         ? ""
@@ -158,12 +151,11 @@ final class Traffic {
     frames.forEach(each -> types.computeIfAbsent(each.type(), _ -> new ArrayList<>()).add(each));
     List<String> parts =
         types.values().stream()
-            .map(
-                each ->
-                    each.size() == 1
-                        ? each.getLast().label()
-                        : "%s %s (last: %s)"
-                            .formatted(each.size(), each.getLast().type(), last(each.getLast())))
+            .map(each ->
+                each.size() == 1
+                    ? each.getLast().label()
+                    : "%s %s (last: %s)"
+                        .formatted(each.size(), each.getLast().type(), last(each.getLast())))
             .toList();
     return parts.isEmpty() ? "nothing" : "only " + Words.list(parts);
   }
@@ -179,9 +171,8 @@ final class Traffic {
     Map<String, Integer> counts = new LinkedHashMap<>();
     items.forEach(each -> counts.merge(each, 1, Integer::sum));
     return counts.entrySet().stream()
-        .map(
-            each ->
-                each.getKey() + (each.getValue() == 1 ? "" : " (" + each.getValue() + " times)"))
+        .map(each ->
+            each.getKey() + (each.getValue() == 1 ? "" : " (" + each.getValue() + " times)"))
         .collect(Collectors.joining("; "));
   }
 }

@@ -44,10 +44,9 @@ final class Words {
             .replace("only from []", "from nobody");
     return VALUE_OR_NODES
         .matcher(plain)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group(1) == null ? nodes(found, members) : value(found, plain)));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group(1) == null ? nodes(found, members) : value(found, plain)));
   }
 
   /** The packet's number is kept only where it tells two equal values apart. */
@@ -79,12 +78,11 @@ final class Words {
   static String ofStep(String text, List<String> members) {
     return NODE_IN_STEP
         .matcher(text)
-        .replaceAll(
-            found -> {
-              int node = Integer.parseInt(found.group(2));
-              boolean isKnown = node >= 1 && node <= members.size();
-              return Matcher.quoteReplacement(
-                  isKnown ? found.group(1) + " " + members.get(node - 1) : found.group());
-            });
+        .replaceAll(found -> {
+          int node = Integer.parseInt(found.group(2));
+          boolean isKnown = node >= 1 && node <= members.size();
+          return Matcher.quoteReplacement(
+              isKnown ? found.group(1) + " " + members.get(node - 1) : found.group());
+        });
   }
 }

@@ -51,14 +51,13 @@ final class AnswerRate {
   private static Map<Integer, LongSummaryStatistics> answers(
       RequestTimes service, Window window, ToIntFunction<Request> sender) {
     Map<Integer, LongSummaryStatistics> answers = new TreeMap<>();
-    service.forEach(
-        each -> {
-          if (each.isAnswered() && window.hasAnswer(each.endedNs())) {
-            answers
-                .computeIfAbsent(sender.applyAsInt(each), _ -> new LongSummaryStatistics())
-                .accept(each.endedNs());
-          }
-        });
+    service.forEach(each -> {
+      if (each.isAnswered() && window.hasAnswer(each.endedNs())) {
+        answers
+            .computeIfAbsent(sender.applyAsInt(each), _ -> new LongSummaryStatistics())
+            .accept(each.endedNs());
+      }
+    });
     return answers;
   }
 }

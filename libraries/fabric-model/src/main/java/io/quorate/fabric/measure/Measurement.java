@@ -35,16 +35,15 @@ public final class Measurement {
             .toList();
     this.window = Window.of(load, services, options);
     LongStream.Builder latenciesNs = LongStream.builder();
-    forEach(
-        each -> {
-          answered += each.isAnswered() ? 1 : 0;
-          if (window.hasRequest(each.plannedNs())) {
-            sentInWindow++;
-            if (each.isAnswered()) {
-              latenciesNs.add(each.latencyNs());
-            }
-          }
-        });
+    forEach(each -> {
+      answered += each.isAnswered() ? 1 : 0;
+      if (window.hasRequest(each.plannedNs())) {
+        sentInWindow++;
+        if (each.isAnswered()) {
+          latenciesNs.add(each.latencyNs());
+        }
+      }
+    });
     this.latencies = new Durations(latenciesNs);
   }
 
@@ -108,11 +107,10 @@ public final class Measurement {
     }
     OpenLoop loop = openLoop();
     long[] longestNs = {loop == null ? 0 : loop.unsentWaitNs()};
-    forEach(
-        each -> {
-          long endNs = each.endedNs() == RequestTimes.NEVER ? load.endNs() : each.endedNs();
-          longestNs[0] = Math.max(longestNs[0], endNs - each.plannedNs());
-        });
+    forEach(each -> {
+      long endNs = each.endedNs() == RequestTimes.NEVER ? load.endNs() : each.endedNs();
+      longestNs[0] = Math.max(longestNs[0], endNs - each.plannedNs());
+    });
     return longestNs[0];
   }
 
@@ -128,12 +126,11 @@ public final class Measurement {
     long intervals = load.durationNs() / intervalNs;
     long[] counts = new long[Math.clamp(intervals, 0, MeasureOptions.INTERVALS_MAX)];
     long endNs = counts.length * intervalNs;
-    forEach(
-        each -> {
-          if (each.isAnswered() && each.endedNs() < endNs) {
-            counts[(int) (each.endedNs() / intervalNs)]++;
-          }
-        });
+    forEach(each -> {
+      if (each.isAnswered() && each.endedNs() < endNs) {
+        counts[(int) (each.endedNs() / intervalNs)]++;
+      }
+    });
     return Arrays.stream(counts).boxed().toList();
   }
 

@@ -90,12 +90,11 @@ final class RequestTimes {
   /** By host, the load's start plus its shortest round trip. */
   Map<Integer, Long> earliestAnswersNs() {
     Map<Integer, Long> timesNs = new TreeMap<>();
-    forEach(
-        each -> {
-          if (each.isAnswered()) {
-            timesNs.merge(each.host(), load.startNs() + each.endedNs() - each.sentNs(), Math::min);
-          }
-        });
+    forEach(each -> {
+      if (each.isAnswered()) {
+        timesNs.merge(each.host(), load.startNs() + each.endedNs() - each.sentNs(), Math::min);
+      }
+    });
     return timesNs;
   }
 

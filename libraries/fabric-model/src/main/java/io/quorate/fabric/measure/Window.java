@@ -17,11 +17,10 @@ record Window(long fromNs, long toNs) {
     LongSummaryStatistics planned = new LongSummaryStatistics();
     LongSummaryStatistics ended = new LongSummaryStatistics();
     for (RequestTimes service : services) {
-      service.forEach(
-          each -> {
-            planned.accept(each.plannedNs());
-            ended.accept(each.endedNs());
-          });
+      service.forEach(each -> {
+        planned.accept(each.plannedNs());
+        ended.accept(each.endedNs());
+      });
     }
     long startNs = load.startNs();
     long endNs = Math.min(load.durationNs(), load.endNs());

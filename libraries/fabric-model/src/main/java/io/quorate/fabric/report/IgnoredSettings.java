@@ -212,10 +212,9 @@ public record IgnoredSettings(
   private List<String> changedOnLinks() {
     Set<Link> ofSwitches = new LinkedHashSet<>(fabric.switchLinks());
     return fabric.links().stream()
-        .flatMap(
-            link ->
-                link.changedKeys(!ofSwitches.contains(link)).stream()
-                    .map(key -> (ofSwitches.contains(link) ? "links." : "hosts.") + key))
+        .flatMap(link ->
+            link.changedKeys(!ofSwitches.contains(link)).stream()
+                .map(key -> (ofSwitches.contains(link) ? "links." : "hosts.") + key))
         .distinct()
         .toList();
   }

@@ -97,11 +97,10 @@ public final class LostFrames {
   /** What was lost after an earlier reading. A counter that has fallen has begun anew. */
   public LostFrames since(LostFrames before) {
     LostFrames later = new LostFrames();
-    counts.forEach(
-        (key, now) -> {
-          long then = before.counts.getOrDefault(key, 0L);
-          later.count(key, now < then ? now : now - then);
-        });
+    counts.forEach((key, now) -> {
+      long then = before.counts.getOrDefault(key, 0L);
+      later.count(key, now < then ? now : now - then);
+    });
     return later;
   }
 
@@ -117,12 +116,11 @@ public final class LostFrames {
   /** The frames that were lost by one cause, by their place. */
   public Map<String, Long> by(Cause cause) {
     Map<String, Long> places = new TreeMap<>();
-    counts.forEach(
-        (key, count) -> {
-          if (key.startsWith(cause.key())) {
-            places.put(key.substring(cause.key().length()), count);
-          }
-        });
+    counts.forEach((key, count) -> {
+      if (key.startsWith(cause.key())) {
+        places.put(key.substring(cause.key().length()), count);
+      }
+    });
     return places;
   }
 

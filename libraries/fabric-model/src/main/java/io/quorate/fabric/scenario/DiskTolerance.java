@@ -37,11 +37,10 @@ public final class DiskTolerance {
     return durable.stream()
         .flatMap(each -> each.members().stream())
         .distinct()
-        .filter(
-            member -> {
-              List<String> lost = Stream.concat(Stream.of(member), struck(faults)).toList();
-              return durable.stream().noneMatch(each -> lacksQuorum(each, lost));
-            })
+        .filter(member -> {
+          List<String> lost = Stream.concat(Stream.of(member), struck(faults)).toList();
+          return durable.stream().noneMatch(each -> lacksQuorum(each, lost));
+        })
         .toList();
   }
 

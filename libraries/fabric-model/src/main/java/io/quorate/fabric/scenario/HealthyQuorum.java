@@ -92,11 +92,10 @@ public final class HealthyQuorum {
   /** True if two members get each other's messages. */
   public boolean talk(String one, String other) {
     return areJoined(one, other)
-        && !any(
-            fault ->
-                fault instanceof Fault.Messages messages
-                    && messages.harm() != FrameHarm.DUPLICATE
-                    && parts(messages.between(), one, other));
+        && !any(fault ->
+            fault instanceof Fault.Messages messages
+                && messages.harm() != FrameHarm.DUPLICATE
+                && parts(messages.between(), one, other));
   }
 
   private boolean hasQuorum(Predicate<String> isEligible) {

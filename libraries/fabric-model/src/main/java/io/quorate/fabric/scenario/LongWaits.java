@@ -75,25 +75,23 @@ public final class LongWaits {
     for (ClientWait wait : waits) {
       if (wait.ns() > failOverNs) {
         notableShares(wait, wait.ns() == worstNs && worstNs > boundNs, known)
-            .forEach(
-                (cause, share) ->
-                    longest.merge(
-                        cause.text(), share, (one, other) -> one.ns >= other.ns ? one : other));
+            .forEach((cause, share) ->
+                longest.merge(
+                    cause.text(), share, (one, other) -> one.ns >= other.ns ? one : other));
       }
     }
     List<String> lines = new ArrayList<>();
     longest.entrySet().stream()
         .sorted(Comparator.comparingLong(each -> -each.getValue().ns))
         .limit(LINES_MAX)
-        .forEach(
-            each ->
-                lines.add(
-                    String.format(
-                        Locale.ROOT,
-                        "%,d ms from %.2f s: %s",
-                        each.getValue().ns / 1_000_000,
-                        each.getValue().fromNs / 1e9,
-                        each.getKey())));
+        .forEach(each ->
+            lines.add(
+                String.format(
+                    Locale.ROOT,
+                    "%,d ms from %.2f s: %s",
+                    each.getValue().ns / 1_000_000,
+                    each.getValue().fromNs / 1e9,
+                    each.getKey())));
     if (longest.size() > LINES_MAX) {
       lines.add("other causes, of shorter waits: " + (longest.size() - LINES_MAX));
     }
@@ -116,25 +114,23 @@ public final class LongWaits {
     Map<WaitCauses.Cause, Share> shares = new LinkedHashMap<>();
     periods
         .subMap(periods.floorKey(wait.fromNs()), wait.toNs())
-        .forEach(
-            (beginNs, period) -> {
-              long fromNs = Math.max(beginNs, wait.fromNs());
-              long toNs =
-                  Math.min(
-                      wait.toNs(),
-                      Objects.requireNonNullElse(periods.higherKey(beginNs), Long.MAX_VALUE));
-              shares.merge(
-                  known.computeIfAbsent(beginNs, _ -> causes.of(period, beginNs)),
-                  new Share(fromNs, toNs - fromNs),
-                  (first, later) -> new Share(first.fromNs, first.ns + later.ns));
-            });
+        .forEach((beginNs, period) -> {
+          long fromNs = Math.max(beginNs, wait.fromNs());
+          long toNs =
+              Math.min(
+                  wait.toNs(),
+                  Objects.requireNonNullElse(periods.higherKey(beginNs), Long.MAX_VALUE));
+          shares.merge(
+              known.computeIfAbsent(beginNs, _ -> causes.of(period, beginNs)),
+              new Share(fromNs, toNs - fromNs),
+              (first, later) -> new Share(first.fromNs, first.ns + later.ns));
+        });
     long mostNs = shares.values().stream().mapToLong(Share::ns).max().orElse(0);
     shares
         .entrySet()
-        .removeIf(
-            each ->
-                each.getValue().ns <= (each.getKey().isCertain() ? failOverNs : boundNs)
-                    && !(needsALine && each.getValue().ns == mostNs));
+        .removeIf(each ->
+            each.getValue().ns <= (each.getKey().isCertain() ? failOverNs : boundNs)
+                && !(needsALine && each.getValue().ns == mostNs));
     return shares;
   }
 

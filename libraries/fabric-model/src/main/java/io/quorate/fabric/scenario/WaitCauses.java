@@ -292,11 +292,10 @@ public final class WaitCauses {
   private boolean hasServers(HealthyQuorum quorum, Host client) {
     return fabric.service().delivery() != Service.Delivery.PACKETS
         || fabric.hosts().stream()
-                .filter(
-                    host ->
-                        fabric.serves(host)
-                            && quorum.canAnswer(host, client)
-                            && quorum.isInQuorum(host.attachedTo()))
+                .filter(host ->
+                    fabric.serves(host)
+                        && quorum.canAnswer(host, client)
+                        && quorum.isInQuorum(host.attachedTo()))
                 .count()
             >= fabric.hostsNeeded();
   }

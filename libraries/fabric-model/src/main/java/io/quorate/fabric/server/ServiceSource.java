@@ -139,14 +139,13 @@ public record ServiceSource(String service, @Nullable String model) {
   private static ClassLoader loader(List<Path> path) {
     URL[] urls =
         path.stream()
-            .map(
-                file -> {
-                  try {
-                    return file.toUri().toURL();
-                  } catch (MalformedURLException e) {
-                    throw new IllegalArgumentException(e);
-                  }
-                })
+            .map(file -> {
+              try {
+                return file.toUri().toURL();
+              } catch (MalformedURLException e) {
+                throw new IllegalArgumentException(e);
+              }
+            })
             .toArray(URL[]::new);
     return new URLClassLoader(urls, ServiceSource.class.getClassLoader());
   }

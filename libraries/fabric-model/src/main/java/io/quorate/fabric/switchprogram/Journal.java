@@ -121,12 +121,11 @@ public final class Journal {
 
   private void trim(long below) {
     int of = start;
-    secure.accept(
-        () -> {
-          if (of == start) {
-            disk.trim(below);
-          }
-        });
+    secure.accept(() -> {
+      if (of == start) {
+        disk.trim(below);
+      }
+    });
   }
 
   /** True if a crash can lose the record of a delivery that was already reported. */

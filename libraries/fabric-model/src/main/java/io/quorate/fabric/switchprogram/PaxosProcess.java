@@ -101,16 +101,15 @@ public final class PaxosProcess implements MemberProgram {
    */
   public void repeatSuperseded(Function<Recovered, Replica> readers) {
     if (journal != null && delivery != null) {
-      journal.takeSuperseded(
-          records -> {
-            Effects repeated = new Effects();
-            readers.apply(records).step(new Event.Booted(), repeated);
-            for (int i = 0; i < repeated.size(); i++) {
-              if (repeated.get(i) instanceof Effect.Redelivered(Effect.Deliver before)) {
-                progress.superseded(before);
-              }
-            }
-          });
+      journal.takeSuperseded(records -> {
+        Effects repeated = new Effects();
+        readers.apply(records).step(new Event.Booted(), repeated);
+        for (int i = 0; i < repeated.size(); i++) {
+          if (repeated.get(i) instanceof Effect.Redelivered(Effect.Deliver before)) {
+            progress.superseded(before);
+          }
+        }
+      });
     }
   }
 

@@ -165,11 +165,10 @@ public final class TimelineWriter implements TraceLog, AutoCloseable {
   private void flushWith(byte[] last) {
     int filled = size;
     size = 0;
-    UncheckedIo.run(
-        () -> {
-          out.write(buffer, 0, filled);
-          out.write(last);
-        });
+    UncheckedIo.run(() -> {
+      out.write(buffer, 0, filled);
+      out.write(last);
+    });
   }
 
   @Override

@@ -34,12 +34,11 @@ public record Datagram(boolean request, String socket, long timeNs, String paylo
     StringBuilder shown = new StringBuilder("\"");
     text.chars()
         .limit(SHOWN_CHARS_MAX)
-        .forEach(
-            each ->
-                shown.append(
-                    each >= ' ' && each <= '~'
-                        ? Character.toString(each)
-                        : String.format(Locale.ROOT, "\\x%02x", each)));
+        .forEach(each ->
+            shown.append(
+                each >= ' ' && each <= '~'
+                    ? Character.toString(each)
+                    : String.format(Locale.ROOT, "\\x%02x", each)));
     return shown.append(text.length() > SHOWN_CHARS_MAX ? "...\"" : "\"").toString();
   }
 }

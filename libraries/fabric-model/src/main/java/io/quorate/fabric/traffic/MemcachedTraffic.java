@@ -57,11 +57,9 @@ final class MemcachedTraffic {
     return datagrams.stream()
         .filter(Datagram::request)
         .map(MemcachedTraffic::text)
-        .anyMatch(
-            text ->
-                text != null
-                    && Stream.of(GET, STORE, DELETE)
-                        .anyMatch(each -> each.matcher(text).matches()));
+        .anyMatch(text ->
+            text != null
+                && Stream.of(GET, STORE, DELETE).anyMatch(each -> each.matcher(text).matches()));
   }
 
   static ObservedTraffic read(List<Datagram> datagrams) {

@@ -65,11 +65,10 @@ public final class RunPage {
     Page page = new Page(String.valueOf(run.file(".").toAbsolutePath().normalize().getFileName()));
     TimelinePart timeline = new TimelinePart(cause, fromNs, eventsMax);
     ClientNames clients = new ClientNames();
-    run.forEachEvent(
-        (event, position) -> {
-          timeline.add(event, position);
-          clients.add(event);
-        });
+    run.forEachEvent((event, position) -> {
+      timeline.add(event, position);
+      clients.add(event);
+    });
     HistoryPart histories = new HistoryPart(page);
     for (SavedRun.CheckedHistory each : run.histories()) {
       String name = run.histories().size() == 1 ? "" : "group " + each.group();
@@ -125,9 +124,8 @@ public final class RunPage {
 
   private static List<Link> links(Fabric fabric) {
     return fabric.links().stream()
-        .map(
-            link ->
-                new Link(link.name(), link.a(), link.b(), link.backup(), leastNs(link.latency())))
+        .map(link ->
+            new Link(link.name(), link.a(), link.b(), link.backup(), leastNs(link.latency())))
         .toList();
   }
 

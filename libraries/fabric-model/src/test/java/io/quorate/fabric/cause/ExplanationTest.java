@@ -213,10 +213,9 @@ final class ExplanationTest {
   void aLongStoryIsCutToFortyLinesAndKeepsItsEnd() throws IOException {
     String notes =
         IntStream.range(0, 5_000)
-            .mapToObj(
-                i ->
-                    "{'time':%d,'node':'B','kind':'disk','slot':7,'text':'writes %d'}\n"
-                        .formatted(i, i))
+            .mapToObj(i ->
+                "{'time':%d,'node':'B','kind':'disk','slot':7,'text':'writes %d'}\n"
+                    .formatted(i, i))
             .collect(Collectors.joining());
 
     List<String> lines = failed("slot 7 differs", notes + B_DELIVERS).steps();
@@ -229,10 +228,8 @@ final class ExplanationTest {
   void repeatedStepsAreCounted() throws IOException {
     String again =
         IntStream.range(0, 50)
-            .mapToObj(
-                i ->
-                    "{'time':%d,'node':'B','kind':'disk','slot':7,'text':'writes x'}\n"
-                        .formatted(i))
+            .mapToObj(i ->
+                "{'time':%d,'node':'B','kind':'disk','slot':7,'text':'writes x'}\n".formatted(i))
             .collect(Collectors.joining());
 
     assertThat(failed("slot 7 differs", again + B_DELIVERS).steps())

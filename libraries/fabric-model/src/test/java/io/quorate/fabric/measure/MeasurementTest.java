@@ -177,10 +177,9 @@ class MeasurementTest {
     offer(plannedNs -> Math.max(plannedNs, 2 * plannedNs - 100 * MS));
 
     assertThat(report(measured(RATE, null)).lines())
-        .allSatisfy(
-            line -> {
-              assertThat(MeasuredLines.KEYS).containsAll(line.fields().keySet());
-              assertThat(MeasuredLines.LABELS).anyMatch(each -> each.word().equals(line.label()));
-            });
+        .allSatisfy(line -> {
+          assertThat(MeasuredLines.KEYS).containsAll(line.fields().keySet());
+          assertThat(MeasuredLines.LABELS).anyMatch(each -> each.word().equals(line.label()));
+        });
   }
 }

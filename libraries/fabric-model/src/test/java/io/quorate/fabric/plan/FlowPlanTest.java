@@ -131,12 +131,11 @@ class FlowPlanTest {
         trusts.put(member, beliefs.get(rest % beliefs.size()));
         rest /= beliefs.size();
       }
-      trusts.forEach(
-          (at, leader) -> {
-            if (!leader.equals(before.put(at, leader))) {
-              wired.trusting(at, leader);
-            }
-          });
+      trusts.forEach((at, leader) -> {
+        if (!leader.equals(before.put(at, leader))) {
+          wired.trusting(at, leader);
+        }
+      });
 
       Walk walk = wired.send(client, request(wired, client));
 

@@ -275,10 +275,9 @@ final class WiredPipelines {
 
   boolean isUp(String one, String other) {
     return fabric.links().stream()
-        .filter(
-            link ->
-                (link.a().equals(one) && link.b().equals(other))
-                    || (link.a().equals(other) && link.b().equals(one)))
+        .filter(link ->
+            (link.a().equals(one) && link.b().equals(other))
+                || (link.a().equals(other) && link.b().equals(one)))
         .noneMatch(link -> down.contains(link.name()));
   }
 

@@ -23,11 +23,10 @@ class RequestScriptTest {
 
   private static List<String> sent(RequestScript script) {
     return script.sessions().stream()
-        .map(
-            lines ->
-                lines.stream()
-                    .map(each -> new String(each.bytes(true), StandardCharsets.UTF_8))
-                    .collect(Collectors.joining()))
+        .map(lines ->
+            lines.stream()
+                .map(each -> new String(each.bytes(true), StandardCharsets.UTF_8))
+                .collect(Collectors.joining()))
         .toList();
   }
 

@@ -34,14 +34,13 @@ class PaxosProcessTest {
     assertThat(fresh.leaders).containsExactly(1);
     assertThat(fresh.emittedMessages())
         .hasSize(2)
-        .allSatisfy(
-            message ->
-                assertThat(message)
-                    .isInstanceOfSatisfying(
-                        Message.Trust.class,
-                        trust ->
-                            assertThat(trust)
-                                .isEqualTo(new Message.Trust(BOOT, 0, 0, 0, trust.rules()))));
+        .allSatisfy(message ->
+            assertThat(message)
+                .isInstanceOfSatisfying(
+                    Message.Trust.class,
+                    trust ->
+                        assertThat(trust)
+                            .isEqualTo(new Message.Trust(BOOT, 0, 0, 0, trust.rules()))));
   }
 
   @Test

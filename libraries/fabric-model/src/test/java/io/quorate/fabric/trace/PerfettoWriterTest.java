@@ -35,15 +35,14 @@ final class PerfettoWriterTest {
 
   private static List<String> rows(List<JsonObject> events) {
     return events.stream()
-        .map(
-            each ->
-                "%s %d %s %s"
-                    .formatted(
-                        each.text("ph"),
-                        each.number("tid"),
-                        each.fraction("ts"),
-                        each.has("name") ? each.text("name") : "")
-                    .strip())
+        .map(each ->
+            "%s %d %s %s"
+                .formatted(
+                    each.text("ph"),
+                    each.number("tid"),
+                    each.fraction("ts"),
+                    each.has("name") ? each.text("name") : "")
+                .strip())
         .toList();
   }
 

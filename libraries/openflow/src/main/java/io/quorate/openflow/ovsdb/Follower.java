@@ -66,12 +66,11 @@ final class Follower {
             settings.tls(),
             () -> next.handlers(settings.silence()));
     var _ =
-        connecting.addListener(
-            done -> {
-              if (!done.isSuccess()) {
-                lost(next, "cannot reach it: " + done.cause().getMessage());
-              }
-            });
+        connecting.addListener(done -> {
+          if (!done.isSuccess()) {
+            lost(next, "cannot reach it: " + done.cause().getMessage());
+          }
+        });
   }
 
   /** A connection that is monitored as soon as it has a channel. */
@@ -79,11 +78,10 @@ final class Follower {
     RpcConnection next = new RpcConnection(this::notified);
     var _ =
         next.opened()
-            .thenAccept(
-                channel -> {
-                  peer = channel.remoteAddress();
-                  monitor(next);
-                });
+            .thenAccept(channel -> {
+              peer = channel.remoteAddress();
+              monitor(next);
+            });
     var _ = next.ended().thenAccept(why -> lost(next, String.valueOf(why.getMessage())));
     return next;
   }
@@ -130,15 +128,14 @@ final class Follower {
     var _ =
         with.call("monitor_cond_since", parameters)
             .thenAccept(answer -> monitoredSince(with, answer))
-            .exceptionally(
-                failure -> {
-                  if (root(failure) instanceof RpcConnection.Refused) {
-                    monitorPlainly(with);
-                  } else {
-                    with.close(String.valueOf(root(failure).getMessage()));
-                  }
-                  return null;
-                });
+            .exceptionally(failure -> {
+              if (root(failure) instanceof RpcConnection.Refused) {
+                monitorPlainly(with);
+              } else {
+                with.close(String.valueOf(root(failure).getMessage()));
+              }
+              return null;
+            });
   }
 
   private void monitoredSince(RpcConnection with, @Nullable Object answer) {
@@ -155,11 +152,10 @@ final class Follower {
     var _ =
         with.call("monitor", parameters)
             .thenAccept(answer -> begin(with, false, answer, NO_TRANSACTION))
-            .exceptionally(
-                failure -> {
-                  with.close("the database cannot be monitored: " + root(failure).getMessage());
-                  return null;
-                });
+            .exceptionally(failure -> {
+              with.close("the database cannot be monitored: " + root(failure).getMessage());
+              return null;
+            });
   }
 
   private void begin(
@@ -228,14 +224,13 @@ final class Follower {
 
   void watch(DatabaseWatcher watcher) {
     Sockets.loop()
-        .execute(
-            () -> {
-              watchers.add(watcher);
-              copy.everything().tell(watcher); // Only this thread changes the copy.
-              if (!isConnected()) {
-                watcher.disconnected(trouble);
-              }
-            });
+        .execute(() -> {
+          watchers.add(watcher);
+          copy.everything().tell(watcher); // Only this thread changes the copy.
+          if (!isConnected()) {
+            watcher.disconnected(trouble);
+          }
+        });
   }
 
   SocketAddress peer() {

@@ -44,14 +44,13 @@ public final class OvsdbListener implements AutoCloseable {
     var _ =
         follower
             .first()
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    arrivals.accept(new Ovsdb(follower, settings.timeout()));
-                  } else {
-                    socket.refused(channel, failure);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                arrivals.accept(new Ovsdb(follower, settings.timeout()));
+              } else {
+                socket.refused(channel, failure);
+              }
+            });
     return follower.open().handlers(settings.silence());
   }
 

@@ -50,13 +50,12 @@ final class Row {
    */
   void change(Map<?, ?> columns, boolean differences) {
     frozen = null;
-    columns.forEach(
-        (name, value) -> {
-          OvsdbTable.Kind kind = table.columns.get(String.valueOf(name));
-          if (kind != null) {
-            change(String.valueOf(name), kind, value, differences);
-          }
-        });
+    columns.forEach((name, value) -> {
+      OvsdbTable.Kind kind = table.columns.get(String.valueOf(name));
+      if (kind != null) {
+        change(String.valueOf(name), kind, value, differences);
+      }
+    });
   }
 
   private void change(
@@ -86,12 +85,11 @@ final class Row {
   private Map<String, String> merged(String name, @Nullable Object value) {
     Map<String, String> entries = new LinkedHashMap<>(map(name));
     Atoms.entries(value)
-        .forEach(
-            (key, text) -> {
-              if (!entries.remove(key, text)) {
-                entries.put(key, text);
-              }
-            });
+        .forEach((key, text) -> {
+          if (!entries.remove(key, text)) {
+            entries.put(key, text);
+          }
+        });
     return entries;
   }
 

@@ -63,10 +63,9 @@ public final class View {
     List<OvsdbInterface> all = new ArrayList<>();
     for (Row bridge : rows(OvsdbTable.BRIDGE).values()) {
       rows(bridge, "ports", OvsdbTable.PORT)
-          .forEach(
-              port ->
-                  rows(port, "interfaces", OvsdbTable.INTERFACE)
-                      .forEach(one -> all.add(read(one, port, bridge))));
+          .forEach(port ->
+              rows(port, "interfaces", OvsdbTable.INTERFACE)
+                  .forEach(one -> all.add(read(one, port, bridge))));
     }
     return List.copyOf(all);
   }

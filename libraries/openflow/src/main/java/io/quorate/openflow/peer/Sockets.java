@@ -56,11 +56,10 @@ public final class Sockets {
       Supplier<ChannelHandler[]> handlers) {
     Bootstrap bootstrap = new Bootstrap().group(LOOP);
     bootstrap.handler(
-        initializer(
-            channel -> {
-              secure(channel, tls, true);
-              channel.pipeline().addLast(handlers.get());
-            }));
+        initializer(channel -> {
+          secure(channel, tls, true);
+          channel.pipeline().addLast(handlers.get());
+        }));
     bootstrap.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs);
     if (address instanceof UnixDomainSocketAddress) {
       bootstrap.channel(NioDomainSocketChannel.class);

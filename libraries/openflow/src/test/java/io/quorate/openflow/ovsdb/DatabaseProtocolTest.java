@@ -98,19 +98,18 @@ class DatabaseProtocolTest {
     String row = "{\"name\":\"br0\",\"external_ids\":[\"map\",[[\"a\",\"b\"]]]}";
     String renamed = row.replace("br0", "br1").replace("\"b\"", "\"c\"");
     try (Server server =
-            new Server(
-                call ->
-                    "monitor".equals(call.get("method"))
-                        ? "{\"id\":ID,\"error\":null,\"result\":{\"Bridge\":{"
-                            + BRIDGE
-                            + ":{\"new\":"
-                            + row
-                            + "}}}}{\"id\":null,\"method\":\"update\",\"params\":[\"quorate\",{\"Bridge\":{"
-                            + BRIDGE
-                            + ":{\"old\":{\"name\":\"br0\"},\"new\":"
-                            + renamed
-                            + "}}}]}"
-                        : "{\"id\":ID,\"error\":\"unknown method\",\"result\":null}");
+            new Server(call ->
+                "monitor".equals(call.get("method"))
+                    ? "{\"id\":ID,\"error\":null,\"result\":{\"Bridge\":{"
+                        + BRIDGE
+                        + ":{\"new\":"
+                        + row
+                        + "}}}}{\"id\":null,\"method\":\"update\",\"params\":[\"quorate\",{\"Bridge\":{"
+                        + BRIDGE
+                        + ":{\"old\":{\"name\":\"br0\"},\"new\":"
+                        + renamed
+                        + "}}}]}"
+                    : "{\"id\":ID,\"error\":\"unknown method\",\"result\":null}");
         Ovsdb database = connect(server)) {
       assertThat(database.await(view -> view.bridge("br1").isPresent())).isTrue();
       assertThat(database.view().bridges()).hasSize(1);

@@ -181,11 +181,10 @@ class OvsdbTest {
 
   @Test
   void aDatabaseThatIsNotThereIsToldInOneLine() {
-    assertThatThrownBy(
-            () ->
-                Ovsdb.connect(
-                    java.net.UnixDomainSocketAddress.of(directory.resolve("nobody.sock")),
-                    Duration.ofMillis(300)))
+    assertThatThrownBy(() ->
+            Ovsdb.connect(
+                java.net.UnixDomainSocketAddress.of(directory.resolve("nobody.sock")),
+                Duration.ofMillis(300)))
         .isInstanceOf(OvsdbException.class)
         .hasMessageContaining("nobody.sock");
   }

@@ -68,11 +68,10 @@ public final class ExecutedCommands {
 
   public void write(ByteWriter out) {
     out.putLong(horizon).putInt(sessions.size());
-    sessions.forEach(
-        (id, session) -> {
-          out.putLong(id).putLong(session.nextSequence).putLong(session.lastSlot);
-          out.putAll(session.retried, out::putLong);
-        });
+    sessions.forEach((id, session) -> {
+      out.putLong(id).putLong(session.nextSequence).putLong(session.lastSlot);
+      out.putAll(session.retried, out::putLong);
+    });
   }
 
   public static ExecutedCommands read(ByteReader in) {

@@ -63,17 +63,16 @@ final class ResultCache {
 
   void write(ByteWriter out) {
     out.putInt(entries.size());
-    entries.forEach(
-        (key, entry) -> {
-          out.putLong(key.session()).putLong(key.firstSequence()).putInt(entry.results().size());
-          for (byte[] result : entry.results()) {
-            if (result == null) {
-              out.putByte(0);
-            } else {
-              out.putByte(1).putBytes(result);
-            }
-          }
-        });
+    entries.forEach((key, entry) -> {
+      out.putLong(key.session()).putLong(key.firstSequence()).putInt(entry.results().size());
+      for (byte[] result : entry.results()) {
+        if (result == null) {
+          out.putByte(0);
+        } else {
+          out.putByte(1).putBytes(result);
+        }
+      }
+    });
   }
 
   static ResultCache read(ByteReader in) {

@@ -106,17 +106,16 @@ public final class GroupContext {
     backgroundTasks.incrementAndGet();
     node.environment()
         .background()
-        .execute(
-            () -> {
-              try {
-                T result = task.run();
-                later(() -> done.accept(result));
-              } catch (Throwable e) {
-                later(() -> failed.accept(e));
-              } finally {
-                backgroundTasks.decrementAndGet();
-              }
-            });
+        .execute(() -> {
+          try {
+            T result = task.run();
+            later(() -> done.accept(result));
+          } catch (Throwable e) {
+            later(() -> failed.accept(e));
+          } finally {
+            backgroundTasks.decrementAndGet();
+          }
+        });
   }
 
   boolean hasBackgroundTasks() {

@@ -190,25 +190,23 @@ public final class GroupHost {
     if (group.clusterId() != Envelope.NO_CLUSTER_ID) {
       group.peers().checks().shown(peer, clusterId, group.clusterId());
     }
-    run(
-        () -> {
-          if (member != null) {
-            member.receive(peer, clusterId, frame);
-          } else if (discovery != null) {
-            discovery.receive(peer, clusterId, frame);
-          }
-        });
+    run(() -> {
+      if (member != null) {
+        member.receive(peer, clusterId, frame);
+      } else if (discovery != null) {
+        discovery.receive(peer, clusterId, frame);
+      }
+    });
   }
 
   void linkChanged(int peer, boolean up) {
-    run(
-        () -> {
-          if (member != null) {
-            member.linkChanged(peer, up);
-          } else if (discovery != null) {
-            discovery.linkChanged(peer);
-          }
-        });
+    run(() -> {
+      if (member != null) {
+        member.linkChanged(peer, up);
+      } else if (discovery != null) {
+        discovery.linkChanged(peer);
+      }
+    });
   }
 
   void tickIfDue(long now) {

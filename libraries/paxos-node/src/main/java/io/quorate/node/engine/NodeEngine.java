@@ -95,11 +95,10 @@ public final class NodeEngine implements Transport.Listener {
   }
 
   public void start() {
-    loop.execute(
-        () -> {
-          node.environment().transport().start(this);
-          loop.schedule(this::tick, tickNs);
-        });
+    loop.execute(() -> {
+      node.environment().transport().start(this);
+      loop.schedule(this::tick, tickNs);
+    });
   }
 
   public synchronized CompletableFuture<Void> join(GroupHost host) {
@@ -109,11 +108,10 @@ public final class NodeEngine implements Transport.Listener {
       allHosts.add(host);
       var _ =
           host.joined()
-              .exceptionally(
-                  _ -> {
-                    allHosts.remove(host);
-                    return null;
-                  });
+              .exceptionally(_ -> {
+                allHosts.remove(host);
+                return null;
+              });
       loop.execute(() -> open(host));
     }
     return host.joined();

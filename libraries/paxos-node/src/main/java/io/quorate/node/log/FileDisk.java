@@ -108,11 +108,10 @@ public final class FileDisk implements Disk {
     SyncEvent event = new SyncEvent();
     event.size = log.end() - log.durable();
     event.begin();
-    log.sync(
-        () -> {
-          event.commit();
-          done.run();
-        });
+    log.sync(() -> {
+      event.commit();
+      done.run();
+    });
   }
 
   @Override

@@ -33,17 +33,16 @@ public final class LogDamage {
 
   /** Simulates a torn write: drops unsynced bytes, or adds half a record. Synced data stays. */
   public void tear() {
-    onLog(
-        (taken, mark, segments) -> {
-          Segments.End found = segments.findEnd(mark.start());
-          long durable = Math.max(mark.durable(), mark.start());
-          if (found.offset() > durable) {
-            zero(segments, random.nextLong(durable, found.offset()));
-          } else {
-            segments.write(ByteBuffer.wrap(halfRecord(found.offset())), found.offset());
-            segments.force();
-          }
-        });
+    onLog((taken, mark, segments) -> {
+      Segments.End found = segments.findEnd(mark.start());
+      long durable = Math.max(mark.durable(), mark.start());
+      if (found.offset() > durable) {
+        zero(segments, random.nextLong(durable, found.offset()));
+      } else {
+        segments.write(ByteBuffer.wrap(halfRecord(found.offset())), found.offset());
+        segments.force();
+      }
+    });
   }
 
   private byte[] halfRecord(long durable) {
@@ -56,16 +55,15 @@ public final class LogDamage {
 
   /** Zeroes the log from a point within its synced part, after copying it to {@code kept}. */
   public void lose(Path kept) {
-    onLog(
-        (taken, mark, segments) -> {
-          copy(kept);
-          if (mark.durable() > mark.start()) {
-            long at = random.nextLong(mark.start(), mark.durable());
-            for (Segment each : segments.from(at)) {
-              truncate(each, Math.max(at, each.base()), taken.segmentBytes());
-            }
-          }
-        });
+    onLog((taken, mark, segments) -> {
+      copy(kept);
+      if (mark.durable() > mark.start()) {
+        long at = random.nextLong(mark.start(), mark.durable());
+        for (Segment each : segments.from(at)) {
+          truncate(each, Math.max(at, each.base()), taken.segmentBytes());
+        }
+      }
+    });
   }
 
   private static void truncate(Segment segment, long at, int segmentBytes) throws IOException {

@@ -110,11 +110,10 @@ final class LogWriter {
 
   /** Writes without syncing. Blocks. */
   void writeNow(Work makeRoom, LogBuffer.Group group) {
-    await(
-        () -> {
-          makeRoom.run();
-          write(group);
-        });
+    await(() -> {
+      makeRoom.run();
+      write(group);
+    });
   }
 
   /** Runs a task on the writing thread, after all earlier ones. Blocks. */
@@ -142,15 +141,14 @@ final class LogWriter {
 
   private void on(ExecutorService thread, Work work, CompletableFuture<Void> finished) {
     try {
-      thread.execute(
-          () -> {
-            try {
-              work.run();
-              finished.complete(null);
-            } catch (IOException | RuntimeException | Error e) {
-              fail(e, finished);
-            }
-          });
+      thread.execute(() -> {
+        try {
+          work.run();
+          finished.complete(null);
+        } catch (IOException | RuntimeException | Error e) {
+          fail(e, finished);
+        }
+      });
     } catch (RejectedExecutionException closed) {
       finished.completeExceptionally(closed);
     }
@@ -189,14 +187,13 @@ final class LogWriter {
   /** Creates a segment on the file thread. An error fails the result, but not the log. */
   CompletableFuture<Segment> makeSegment(long base) {
     CompletableFuture<Segment> made = new CompletableFuture<>();
-    files.execute(
-        () -> {
-          try {
-            made.complete(folder.makeSegment(base));
-          } catch (IOException | RuntimeException | Error e) {
-            made.completeExceptionally(e);
-          }
-        });
+    files.execute(() -> {
+      try {
+        made.complete(folder.makeSegment(base));
+      } catch (IOException | RuntimeException | Error e) {
+        made.completeExceptionally(e);
+      }
+    });
     return made;
   }
 

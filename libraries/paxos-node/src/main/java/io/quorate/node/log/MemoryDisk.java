@@ -141,13 +141,12 @@ public final class MemoryDisk implements Disk {
   public void sync(Runnable done) {
     long until = end;
     int begunIn = epoch;
-    completions.execute(
-        () -> {
-          if (begunIn == epoch) {
-            durable = Math.max(durable, until);
-            done.run();
-          }
-        });
+    completions.execute(() -> {
+      if (begunIn == epoch) {
+        durable = Math.max(durable, until);
+        done.run();
+      }
+    });
   }
 
   /** This disk refuses appends when it is full, and never fails otherwise. */

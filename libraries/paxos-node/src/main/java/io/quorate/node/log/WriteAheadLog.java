@@ -224,13 +224,12 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
     }
     flush();
     long written = end();
-    writer.await(
-        () -> {
-          mark.opened();
-          segments.rewrite(Math.max(start, mark.durable()), at);
-          segments.endAt(at, Math.min(written + Segments.TRAILER_BYTES, segments.end()));
-          mark.synced(at);
-        });
+    writer.await(() -> {
+      mark.opened();
+      segments.rewrite(Math.max(start, mark.durable()), at);
+      segments.endAt(at, Math.min(written + Segments.TRAILER_BYTES, segments.end()));
+      mark.synced(at);
+    });
     closedAt = LogMark.OPEN;
     sound = true;
     buffer.goOnAt(at);
@@ -370,12 +369,11 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
       flush();
       long last = end();
       if (sound && last >= mark.durable()) {
-        writer.await(
-            () -> {
-              segments.force();
-              mark.synced(last);
-              mark.closed(last);
-            });
+        writer.await(() -> {
+          segments.force();
+          mark.synced(last);
+          mark.closed(last);
+        });
       }
     } catch (IllegalStateException failure) {
       // Already reported; the log stays marked as open.

@@ -79,11 +79,10 @@ public final class Reconfigurer {
       state.roster().voters().stream()
           .filter(node -> replica.configuration().isAcceptor(node) && isFollowing(node))
           .max(Comparator.comparingLong(this::progress))
-          .ifPresent(
-              successor -> {
-                nextHandOver = group.now() + ANSWER_TICKS;
-                driver.step(new Event.HandOver(successor));
-              });
+          .ifPresent(successor -> {
+            nextHandOver = group.now() + ANSWER_TICKS;
+            driver.step(new Event.HandOver(successor));
+          });
     }
     return replica.isHandingOver();
   }
@@ -151,9 +150,8 @@ public final class Reconfigurer {
     Configuration now = replica.configuration();
     List<Integer> candidates =
         now.acceptors().stream()
-            .filter(
-                node ->
-                    node != group.self() && group.peers().isReachable(node) && !hasLostDisk(node))
+            .filter(node ->
+                node != group.self() && group.peers().isReachable(node) && !hasLostDisk(node))
             .toList();
     return candidates.size() < now.quorums().phase1()
         ? 0

@@ -142,12 +142,11 @@ public final class DialPlan {
   }
 
   void tick() {
-    routes.forEach(
-        (peer, route) -> {
-          if (!route.connected && ++route.waitedTicks >= route.patienceTicks) {
-            tryNext(peer);
-          }
-        });
+    routes.forEach((peer, route) -> {
+      if (!route.connected && ++route.waitedTicks >= route.patienceTicks) {
+        tryNext(peer);
+      }
+    });
   }
 
   /** Dials the peer's next address, if it has another. */

@@ -109,14 +109,13 @@ public final class Peers {
 
   /** Adopts the addresses that are newer than the known ones. */
   public void learn(Map<Integer, PeerAddress> told) {
-    told.forEach(
-        (node, address) -> {
-          PeerAddress known = addresses.get(node);
-          if (known == null || known.generation() < address.generation()) {
-            addresses.put(node, address);
-            routes.record(node, address.address());
-          }
-        });
+    told.forEach((node, address) -> {
+      PeerAddress known = addresses.get(node);
+      if (known == null || known.generation() < address.generation()) {
+        addresses.put(node, address);
+        routes.record(node, address.address());
+      }
+    });
   }
 
   /** The address with a generation that supersedes what is known of the node. */

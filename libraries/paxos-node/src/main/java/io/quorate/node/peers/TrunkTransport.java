@@ -85,12 +85,11 @@ public final class TrunkTransport implements Transport, EventLoop, PeerListener 
   /** Deferred, because a failed write may report this from within {@link #send}. */
   @Override
   public void down(int peer, String reason) {
-    execute(
-        () -> {
-          if (!trunk.isUp(peer)) {
-            listener().down(peer);
-          }
-        });
+    execute(() -> {
+      if (!trunk.isUp(peer)) {
+        listener().down(peer);
+      }
+    });
   }
 
   @Override

@@ -174,13 +174,12 @@ final class DataFolderTest {
   void aSegmentThatCannotBeCreatedFailsTheLogWithTheCause() {
     AtomicBoolean exhausted = new AtomicBoolean();
     FileDisk disk =
-        open(
-            (file, how) -> {
-              if (exhausted.get()) {
-                throw new FileSystemException(file.toString(), null, "Too many open files");
-              }
-              return FileChannel.open(file, how);
-            });
+        open((file, how) -> {
+          if (exhausted.get()) {
+            throw new FileSystemException(file.toString(), null, "Too many open files");
+          }
+          return FileChannel.open(file, how);
+        });
     exhausted.set(true);
     disk.appendAhead(new byte[SEGMENT_BYTES], SEGMENT_BYTES);
     disk.sync(() -> {});

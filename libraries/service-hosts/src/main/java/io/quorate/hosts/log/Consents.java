@@ -31,11 +31,10 @@ public final class Consents {
   }
 
   private void sync(long step) {
-    sync.then(
-        () -> {
-          durable.add(step);
-          durable.retainAll(steps);
-        });
+    sync.then(() -> {
+      durable.add(step);
+      durable.retainAll(steps);
+    });
   }
 
   /** Gives the consent if the disk has room; true once it is durable. */

@@ -295,13 +295,12 @@ public final class OrderedPackets {
     }
     long changesBefore = changesAhead;
     isClearingAhead = true;
-    sync.then(
-        () -> {
-          isClearingAhead = false;
-          if (changesAhead == changesBefore || ahead.isDamaged()) {
-            clearAhead();
-          }
-        });
+    sync.then(() -> {
+      isClearingAhead = false;
+      if (changesAhead == changesBefore || ahead.isDamaged()) {
+        clearAhead();
+      }
+    });
   }
 
   private void clearAhead() {

@@ -107,12 +107,9 @@ final class SentDatagrams {
       // Drop the datagrams that have matched the recorded reply, so that they match no other. If
       // that reply is known to answer this request, also drop older datagrams, except copies of the
       // reply's first datagram: a host may have recorded such a copy for another request.
-      all.removeIf(
-          each ->
-              each.usedBy == number
-                  || (digest.isBinding()
-                      && each.after < oldestOpen
-                      && each.hash != digest.first()));
+      all.removeIf(each ->
+          each.usedBy == number
+              || (digest.isBinding() && each.after < oldestOpen && each.hash != digest.first()));
     }
     return !reply.isEmpty();
   }

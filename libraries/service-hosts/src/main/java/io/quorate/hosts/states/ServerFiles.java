@@ -81,12 +81,11 @@ public final class ServerFiles {
   }
 
   private void storeAfterSync(long point) {
-    sync.then(
-        () -> {
-          if (present.contains(point)) {
-            stored.add(point);
-          }
-        });
+    sync.then(() -> {
+      if (present.contains(point)) {
+        stored.add(point);
+      }
+    });
   }
 
   /**

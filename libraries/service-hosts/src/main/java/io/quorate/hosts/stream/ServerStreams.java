@@ -158,14 +158,13 @@ public final class ServerStreams {
 
   /** Call when the server has done all else of a step, whether or not that had a segment. */
   public void finishStep(long nowNs, @Nullable Program program) {
-    edges.forEach(
-        (index, edge) -> {
-          if (nowNs >= edge.dueNs) {
-            reset(each -> each.edge == index && edge.isSuspect, program);
-            edge.dueNs = nowNs + SILENCE_NS / 2;
-            edge.isSuspect = true;
-          }
-        });
+    edges.forEach((index, edge) -> {
+      if (nowNs >= edge.dueNs) {
+        reset(each -> each.edge == index && edge.isSuspect, program);
+        edge.dueNs = nowNs + SILENCE_NS / 2;
+        edge.isSuspect = true;
+      }
+    });
     boolean isSingle = stepSegments == 1;
     stepSegments = 0;
     int bytes = 0;

@@ -69,9 +69,8 @@ public final class FatalStepReports {
   long candidate(LongPredicate isForced) {
     return fresh()
         .mapToLong(Trouble::fatal)
-        .filter(
-            step ->
-                isForced.test(step) || areMost(each -> each.fatal() == step ? each.failing() : 0))
+        .filter(step ->
+            isForced.test(step) || areMost(each -> each.fatal() == step ? each.failing() : 0))
         .max()
         .orElse(0);
   }

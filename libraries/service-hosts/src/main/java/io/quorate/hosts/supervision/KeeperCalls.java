@@ -44,11 +44,10 @@ final class KeeperCalls {
   /** The callback for a call that is being made. */
   <T> Consumer<T> answer(Consumer<T> handler) {
     isBusy = true;
-    return answerBeside(
-        result -> {
-          isBusy = false;
-          handler.accept(result);
-        });
+    return answerBeside(result -> {
+      isBusy = false;
+      handler.accept(result);
+    });
   }
 
   /** The callback for a call that runs beside the others. */

@@ -251,9 +251,8 @@ public final class ReplyVotes {
       }
     }
     return round.options.stream()
-        .filter(
-            each ->
-                each.hosts.cardinality() >= site.fabric.service().agree() && poll.continues(each))
+        .filter(each ->
+            each.hosts.cardinality() >= site.fabric.service().agree() && poll.continues(each))
         .max(
             Comparator.<Option, Boolean>comparing(
                     each -> poll.differs && poll.hasOriginal(each, _ -> true))

@@ -38,11 +38,8 @@ final class HeldRepliesTest {
     held.release();
     feed.seat.release();
     return member.sent(Note.Vote.class).stream()
-        .map(
-            vote ->
-                vote.datagram() == Note.Vote.NO_REPLY
-                    ? "abstains"
-                    : new String(vote.bytes(), UTF_8))
+        .map(vote ->
+            vote.datagram() == Note.Vote.NO_REPLY ? "abstains" : new String(vote.bytes(), UTF_8))
         .toList();
   }
 

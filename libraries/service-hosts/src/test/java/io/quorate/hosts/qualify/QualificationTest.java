@@ -86,11 +86,10 @@ final class QualificationTest {
   }
 
   private static PretendedLab expiring(int seconds) {
-    return lab(
-        (server, _) -> {
-          server.memory.putIfAbsent("set", server.seconds());
-          server.reply(server.seconds() - server.memory.getOrDefault("set", 0L) < seconds);
-        });
+    return lab((server, _) -> {
+      server.memory.putIfAbsent("set", server.seconds());
+      server.reply(server.seconds() - server.memory.getOrDefault("set", 0L) < seconds);
+    });
   }
 
   @Test
@@ -124,11 +123,10 @@ final class QualificationTest {
   }
 
   private static PretendedLab showing(int sign, Function<Server, Object> value) {
-    return answering(
-        server -> {
-          server.transcript().showed(sign);
-          return value.apply(server);
-        });
+    return answering(server -> {
+      server.transcript().showed(sign);
+      return value.apply(server);
+    });
   }
 
   @Test
@@ -211,13 +209,12 @@ final class QualificationTest {
   @Test
   void aServerThatBreaksDownOnlyInDeterministicModeCannotBeReplicated() {
     PretendedLab lab =
-        lab(
-            (server, _) -> {
-              if (server.conditions.underLibrary()) {
-                throw new LabFailure(LabFailure.Kind.BREAKDOWN, "the server hangs");
-              }
-              server.reply("blue");
-            });
+        lab((server, _) -> {
+          if (server.conditions.underLibrary()) {
+            throw new LabFailure(LabFailure.Kind.BREAKDOWN, "the server hangs");
+          }
+          server.reply("blue");
+        });
 
     assertThat(is(underLibrary(lab), Answer.CANNOT, Cause.UNLIKE_LINUX))
         .contains("the server hangs", "on plain Linux the client succeeded");
@@ -270,11 +267,10 @@ final class QualificationTest {
   }
 
   private static PretendedLab printing(String... lines) {
-    return answering(
-        server -> {
-          server.transcript().warned(List.of(lines));
-          return "blue";
-        });
+    return answering(server -> {
+      server.transcript().warned(List.of(lines));
+      return "blue";
+    });
   }
 
   @Test

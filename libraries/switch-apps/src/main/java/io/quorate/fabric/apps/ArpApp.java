@@ -85,15 +85,14 @@ public class ArpApp implements SwitchApp<ArpApp.Config> {
     }
     // RFC 5227: a probe is for whoever has the address, which the file may not know.
     own.add(210, "arp,arp_spa=0.0.0.0", passOn(own));
-    own.forEachPort(
-        port -> {
-          String from = ARP_STAGE.is(own, ANSWERED) + ",in_port=" + port.number();
-          if (!port.edge()) {
-            own.add(410, from, "drop");
-          } else if (port.untagged() != 0) {
-            own.add(410, from + "," + Vlans.match(port.untagged()), "pop_vlan,IN_PORT");
-          }
-        });
+    own.forEachPort(port -> {
+      String from = ARP_STAGE.is(own, ANSWERED) + ",in_port=" + port.number();
+      if (!port.edge()) {
+        own.add(410, from, "drop");
+      } else if (port.untagged() != 0) {
+        own.add(410, from + "," + Vlans.match(port.untagged()), "pop_vlan,IN_PORT");
+      }
+    });
     own.add(400, ARP_STAGE.is(own, ANSWERED), "IN_PORT");
     own.add(0, "arp", passOn(own));
   }

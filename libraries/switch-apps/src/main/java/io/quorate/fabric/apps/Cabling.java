@@ -112,10 +112,9 @@ record Cabling(
     }
     return parallel.stream()
         .map(now::port)
-        .filter(
-            other ->
-                sameVlans(port, other)
-                    && sameVlans(cabling.farEnd(now, port), cabling.farEnd(now, other)))
+        .filter(other ->
+            sameVlans(port, other)
+                && sameVlans(cabling.farEnd(now, port), cabling.farEnd(now, other)))
         .toList();
   }
 

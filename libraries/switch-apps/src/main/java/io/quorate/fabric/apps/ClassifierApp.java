@@ -34,12 +34,11 @@ public class ClassifierApp implements SwitchApp<SwitchApp.NoConfig> {
     // IEEE 802.1Q 8.6.3 confines these destinations (STP, LACP, LLDP) to one link.
     own.add(100, "dl_dst=01:80:c2:00:00:00/ff:ff:ff:ff:ff:f0", "drop");
     own.add(100, "dl_src=01:00:00:00:00:00/01:00:00:00:00:00", "drop");
-    own.forEachPort(
-        port -> {
-          if (port.edge()) {
-            own.add(100, "in_port=" + port.number() + ",dl_src=" + Relays.OWN_ADDRESSES, "drop");
-          }
-        });
+    own.forEachPort(port -> {
+      if (port.edge()) {
+        own.add(100, "in_port=" + port.number() + ",dl_src=" + Relays.OWN_ADDRESSES, "drop");
+      }
+    });
     // Without a VLAN app, the other apps know only untagged frames.
     if (now.vlans().equals(List.of(0))) {
       own.add(110, Vlans.PRIORITY_TAGGED, "pop_vlan", own.resubmit());

@@ -43,13 +43,12 @@ final class DhcpOptions {
   static Dhcp addTo(Dhcp reply, FabricView now, DhcpApp.Config config, DhcpApp.Pool pool) {
     Optional<Ip> router =
         pool.gateway()
-            .or(
-                () ->
-                    now.facts(L3App.Gateway.class).stream()
-                        .filter(gateway -> gateway.vlan() == pool.vlan())
-                        .map(gateway -> gateway.address().ip())
-                        .filter(pool.server()::contains)
-                        .findFirst());
+            .or(() ->
+                now.facts(L3App.Gateway.class).stream()
+                    .filter(gateway -> gateway.vlan() == pool.vlan())
+                    .map(gateway -> gateway.address().ip())
+                    .filter(pool.server()::contains)
+                    .findFirst());
     String domain = pool.domain().or(config::domain).orElse("");
     Dhcp basic =
         reply

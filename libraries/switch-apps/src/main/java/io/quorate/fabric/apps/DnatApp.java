@@ -162,12 +162,10 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
   @Override
   public List<String> wants(SwitchView now, Config config) {
     return config.forward().stream()
-        .flatMap(
-            rule ->
-                Stream.concat(
-                    Stream.of(
-                        rule.requestsTo(rule.from()), rule.requestsTo(rule.to()), rule.replies()),
-                    DnatEntries.ERRORS.stream()))
+        .flatMap(rule ->
+            Stream.concat(
+                Stream.of(rule.requestsTo(rule.from()), rule.requestsTo(rule.to()), rule.replies()),
+                DnatEntries.ERRORS.stream()))
         .distinct()
         .toList();
   }
@@ -183,13 +181,12 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
           routers.stream()
               .filter(each -> each.tenant().equals(rule.tenant()))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "translated packets must be routed; add an L3 app with a gateway"
-                              + rule.tenant()
-                                  .map(name -> " of tenant " + Entry.quoted(name))
-                                  .orElse(routers.isEmpty() ? "" : " without \"tenant\"")));
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "translated packets must be routed; add an L3 app with a gateway"
+                          + rule.tenant()
+                              .map(name -> " of tenant " + Entry.quoted(name))
+                              .orElse(routers.isEmpty() ? "" : " without \"tenant\"")));
       vlansOf(rule, router).forEach(vlan -> StaticHost.requireFree(now, rule.from().ip(), vlan));
       requireRoute(own, now, rule);
       new DnatEntries(own, now, config, router).add(rule);

@@ -54,12 +54,11 @@ record DnatEntries(Table own, SwitchView now, DnatApp.Config config, Router rout
       own.add(200, in(ERROR, toServer), admit, run(DONE));
     }
     // These two only end a search; a sampler would take "drop" for the packet's end.
-    own.forEachPort(
-        port -> {
-          if (!port.edge()) {
-            own.add(300, in(DIRECT, "in_port=" + port.number()), stage().set(DONE));
-          }
-        });
+    own.forEachPort(port -> {
+      if (!port.edge()) {
+        own.add(300, in(DIRECT, "in_port=" + port.number()), stage().set(DONE));
+      }
+    });
     own.add(100, in(RESTORE, ""), stage().set(DONE));
   }
 
@@ -75,13 +74,11 @@ record DnatEntries(Table own, SwitchView now, DnatApp.Config config, Router rout
               router.insideVlans().contains(vlan) ? "ip" : "ip,nw_dst=" + rule.from().ip());
       own.add(200, first + "," + Vlans.match(vlan), run(NEW));
       if (untagged && vlan != 0) {
-        own.forEachPort(
-            port -> {
-              if (port.untagged() == vlan) {
-                own.add(
-                    200, Table.join(first, Vlans.UNTAGGED, "in_port=" + port.number()), run(NEW));
-              }
-            });
+        own.forEachPort(port -> {
+          if (port.untagged() == vlan) {
+            own.add(200, Table.join(first, Vlans.UNTAGGED, "in_port=" + port.number()), run(NEW));
+          }
+        });
       }
     }
   }

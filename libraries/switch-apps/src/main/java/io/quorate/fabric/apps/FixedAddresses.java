@@ -31,16 +31,15 @@ record FixedAddresses(Set<Ip> taken, Map<Mac, Ip> reservations) {
         .forEach(host -> taken.add(host.ip()));
     Map<Mac, Ip> reservations = new LinkedHashMap<>();
     pool.reservations()
-        .forEach(
-            (client, ip) -> {
-              if (!taken.add(ip)) {
-                throw new IllegalArgumentException(
-                    ip + " is reserved for " + client + ", but is in use; choose a free address");
-              }
-              if (reservations.put(client(now, client, vlan), ip) != null) {
-                throw new IllegalArgumentException(client + " has two reservations; remove one");
-              }
-            });
+        .forEach((client, ip) -> {
+          if (!taken.add(ip)) {
+            throw new IllegalArgumentException(
+                ip + " is reserved for " + client + ", but is in use; choose a free address");
+          }
+          if (reservations.put(client(now, client, vlan), ip) != null) {
+            throw new IllegalArgumentException(client + " has two reservations; remove one");
+          }
+        });
     addServers(now, pool, taken);
     return new FixedAddresses(taken, reservations);
   }

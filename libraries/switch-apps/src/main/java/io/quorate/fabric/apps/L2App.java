@@ -168,9 +168,8 @@ public class L2App implements SwitchApp<L2App.Config> {
     for (int i = 0; i < aggregate.size(); i++) {
       int id = L2Stage.register(own).number() << Short.SIZE | order.getFirst().number();
       StringBuilder group = new StringBuilder("group_id=" + id + ",type=ff");
-      order.forEach(
-          port ->
-              group.append(",bucket=watch_port:%1$s,actions=output:%1$s".formatted(port.number())));
+      order.forEach(port ->
+          group.append(",bucket=watch_port:%1$s,actions=output:%1$s".formatted(port.number())));
       own.addGroup(group.toString());
       own.add(300, PICK_LINK.in(own) + "," + choice.is(i << Short.SIZE | first), "group:" + id);
       own.add(310, to + ",in_port=" + order.getFirst().number(), nothing(own));

@@ -86,15 +86,14 @@ public class L3App implements SwitchApp<L3App.Config> {
     /** The router of an IPv4 packet's VLAN, or outside, where tenants meet, of its destination. */
     Optional<Router> routerOf(Packet packet) {
       return routers().stream()
-          .filter(
-              router ->
-                  router.insideVlans().contains(packet.vlan())
-                      || packet
-                          .destinationIp()
-                          .filter(router::owns)
-                          .flatMap(router::gatewayOf)
-                          .filter(gateway -> gateway.vlan() == packet.vlan())
-                          .isPresent())
+          .filter(router ->
+              router.insideVlans().contains(packet.vlan())
+                  || packet
+                      .destinationIp()
+                      .filter(router::owns)
+                      .flatMap(router::gatewayOf)
+                      .filter(gateway -> gateway.vlan() == packet.vlan())
+                      .isPresent())
           .findFirst();
     }
   }

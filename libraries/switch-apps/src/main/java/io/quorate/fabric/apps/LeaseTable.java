@@ -125,23 +125,21 @@ final class LeaseTable {
         .flatMap(Optional::stream)
         .filter(this::isAvailable)
         .findFirst()
-        .or(
-            () ->
-                pool.range().stream()
-                    .filter(ip -> !now.store().containsKey(key(ip)) && isAvailable(ip))
-                    .findFirst())
+        .or(() ->
+            pool.range().stream()
+                .filter(ip -> !now.store().containsKey(key(ip)) && isAvailable(ip))
+                .findFirst())
         .or(() -> pool.range().stream().filter(this::isAvailable).findFirst());
   }
 
   boolean isAvailable(Ip ip) {
     return reserved()
         .map(ip::equals)
-        .orElseGet(
-            () ->
-                pool.range().contains(ip)
-                    && !fixed.taken().contains(ip)
-                    && (state(ip).startsWith(FREE) || state(ip).endsWith(" " + client))
-                    && now.timers().getOrDefault(key(ip), client).equals(client));
+        .orElseGet(() ->
+            pool.range().contains(ip)
+                && !fixed.taken().contains(ip)
+                && (state(ip).startsWith(FREE) || state(ip).endsWith(" " + client))
+                && now.timers().getOrDefault(key(ip), client).equals(client));
   }
 
   void offer(Ip ip) {

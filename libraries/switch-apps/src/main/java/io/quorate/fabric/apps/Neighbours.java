@@ -79,11 +79,10 @@ record Neighbours(FabricView now, L3App.Config config, Reaction reaction) {
       return List.of(); // An app that wraps this one may store values of its own.
     }
     return Hop.ofKey(key, config).stream()
-        .<Record>map(
-            hop ->
-                key.startsWith(OVERRUN)
-                    ? new Overrun(hop.gateway(), hop.ip())
-                    : new Found(hop.gateway(), hop.ip(), Mac.parse(value.replace(STALE, ""))))
+        .<Record>map(hop ->
+            key.startsWith(OVERRUN)
+                ? new Overrun(hop.gateway(), hop.ip())
+                : new Found(hop.gateway(), hop.ip(), Mac.parse(value.replace(STALE, ""))))
         .toList();
   }
 
@@ -196,15 +195,13 @@ record Neighbours(FabricView now, L3App.Config config, Reaction reaction) {
     }
     List<Packet> packets = new ArrayList<>();
     timers(HELD + hop + " ")
-        .forEach(
-            (key, value) -> {
-              reaction.cancelTimer(key);
-              String[] parts = value.split(" ", 2);
-              now.allPorts().stream()
-                  .filter(port -> name(port).equals(parts[0]))
-                  .forEach(
-                      port -> packets.add(new Packet(port, HexFormat.of().parseHex(parts[1]), 0)));
-            });
+        .forEach((key, value) -> {
+          reaction.cancelTimer(key);
+          String[] parts = value.split(" ", 2);
+          now.allPorts().stream()
+              .filter(port -> name(port).equals(parts[0]))
+              .forEach(port -> packets.add(new Packet(port, HexFormat.of().parseHex(parts[1]), 0)));
+        });
     return packets;
   }
 

@@ -45,17 +45,16 @@ record PacketIns(int kind, Mark mark) {
   /** Adds the entries that {@link #send} needs; packets from other ports are ignored. */
   void addEntries(Table own, Predicate<Port> from) {
     int atSwitch = atPort() + 1;
-    own.forEachPort(
-        port -> {
-          if (from.test(port)) {
-            own.add(
-                610,
-                mark.is(own, atPort()) + ",in_port=" + port.number(),
-                own.limit(kind * METERS + 1 + port.number() % (METERS - 1), PER_SECOND / 2),
-                mark.set(own, atSwitch),
-                own.resubmit());
-          }
-        });
+    own.forEachPort(port -> {
+      if (from.test(port)) {
+        own.add(
+            610,
+            mark.is(own, atPort()) + ",in_port=" + port.number(),
+            own.limit(kind * METERS + 1 + port.number() % (METERS - 1), PER_SECOND / 2),
+            mark.set(own, atSwitch),
+            own.resubmit());
+      }
+    });
     own.add(600, mark.is(own, atPort()), mark.set(own, atSwitch));
     own.add(600, mark.is(own, atSwitch), own.limit(kind * METERS, PER_SECOND), TO_CONTROLLER);
   }

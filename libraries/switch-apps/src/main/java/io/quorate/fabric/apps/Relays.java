@@ -77,13 +77,11 @@ record Relays(SortedSet<String> ends, Map<String, Hop> hops) {
           if (!ends.contains(far.switchName()) && !hops.containsKey(far.switchName())) {
             vlanOf
                 .apply(trunk)
-                .ifPresent(
-                    vlan -> {
-                      hops.put(
-                          far.switchName(),
-                          new Hop(far.number(), vlan, far.stripsTag(vlan), distance));
-                      open.add(far.switchName());
-                    });
+                .ifPresent(vlan -> {
+                  hops.put(
+                      far.switchName(), new Hop(far.number(), vlan, far.stripsTag(vlan), distance));
+                  open.add(far.switchName());
+                });
           }
         }
       }
@@ -136,11 +134,10 @@ record Relays(SortedSet<String> ends, Map<String, Hop> hops) {
             trunk ->
                 vlans.stream()
                     .filter(_ -> trunk.near().up()) // A tree holds all of the parallel links.
-                    .filter(
-                        vlan ->
-                            trees
-                                .computeIfAbsent(vlan, _ -> now.shared(SpanningTree::of, vlan))
-                                .forwards(trunk.near()))
+                    .filter(vlan ->
+                        trees
+                            .computeIfAbsent(vlan, _ -> now.shared(SpanningTree::of, vlan))
+                            .forwards(trunk.near()))
                     .mapToInt(vlan -> vlan)
                     .findFirst()));
   }

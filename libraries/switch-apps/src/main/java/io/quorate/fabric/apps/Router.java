@@ -27,12 +27,11 @@ record Router(Optional<String> tenant, List<Gateway> gateways, List<Route> route
   static List<Router> all(List<Gateway> gateways, List<Route> routes) {
     return Stream.concat(gateways.stream().map(Gateway::tenant), routes.stream().map(Route::tenant))
         .distinct()
-        .map(
-            tenant ->
-                new Router(
-                    tenant,
-                    gateways.stream().filter(each -> each.tenant().equals(tenant)).toList(),
-                    routes.stream().filter(each -> each.tenant().equals(tenant)).toList()))
+        .map(tenant ->
+            new Router(
+                tenant,
+                gateways.stream().filter(each -> each.tenant().equals(tenant)).toList(),
+                routes.stream().filter(each -> each.tenant().equals(tenant)).toList()))
         .toList();
   }
 

@@ -160,11 +160,10 @@ record RouterEntries(Table own, SwitchView now, L3App.Config config, List<Router
     own.forEachFact(
         AddressLease.class, each -> addHosts(Source.LEASE, each.ip(), each.mac(), each.vlan()));
     for (StaticHost host : config.hosts() ? StaticHost.all(now) : List.<StaticHost>of()) {
-      own.piece(
-          () ->
-              host.knownVlan(now)
-                  .ifPresent(
-                      vlan -> addHosts(Source.FILE, host.ip(), host.mac(), OptionalInt.of(vlan))));
+      own.piece(() ->
+          host.knownVlan(now)
+              .ifPresent(
+                  vlan -> addHosts(Source.FILE, host.ip(), host.mac(), OptionalInt.of(vlan))));
     }
   }
 

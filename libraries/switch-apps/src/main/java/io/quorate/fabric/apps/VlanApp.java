@@ -114,14 +114,13 @@ public class VlanApp implements SwitchApp<VlanApp.Config> {
     requireFirst(now);
     Register admitted = own.register("admitted");
     String admit = Table.join(admitted.set(1), own.resubmit());
-    own.forEachPort(
-        port -> {
-          String from = admitted.is(0) + ",in_port=" + port.number() + ",";
-          String tag = Vlans.set(port.untagged());
-          own.add(200, from + Vlans.UNTAGGED, "push_vlan:0x8100", tag, admit);
-          own.add(200, from + Vlans.PRIORITY_TAGGED, tag, admit);
-          Vlans.matches(port.tagged()).forEach(vlans -> own.add(200, from + vlans, admit));
-        });
+    own.forEachPort(port -> {
+      String from = admitted.is(0) + ",in_port=" + port.number() + ",";
+      String tag = Vlans.set(port.untagged());
+      own.add(200, from + Vlans.UNTAGGED, "push_vlan:0x8100", tag, admit);
+      own.add(200, from + Vlans.PRIORITY_TAGGED, tag, admit);
+      Vlans.matches(port.tagged()).forEach(vlans -> own.add(200, from + vlans, admit));
+    });
     // A trunk that strips the outer tag would deliver the frame into the VLAN of the inner one.
     for (String tagType : List.of("0x8100", "0x88a8")) {
       own.add(210, Table.join(admitted.is(0), Vlans.PRIORITY_TAGGED, "dl_type=" + tagType), "drop");

@@ -124,13 +124,12 @@ final class Closings {
   /** True if other links that may be open lead from this switch to one that can be reached. */
   private boolean leadsOn(String from, Link except) {
     Set<Link> links = new LinkedHashSet<>(liveLinks.get());
-    pending.forEach(
-        (closing, closers) -> {
-          if (closing.subject() instanceof Link link
-              && closers.stream().noneMatch(reachable::containsKey)) {
-            links.add(link);
-          }
-        });
+    pending.forEach((closing, closers) -> {
+      if (closing.subject() instanceof Link link
+          && closers.stream().noneMatch(reachable::containsKey)) {
+        links.add(link);
+      }
+    });
     links.remove(except);
     Set<String> found = new LinkedHashSet<>(List.of(from));
     for (boolean grown = true; grown; ) {

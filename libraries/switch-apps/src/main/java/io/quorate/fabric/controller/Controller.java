@@ -266,12 +266,11 @@ public final class Controller {
     Map<String, Store.@Nullable Item> before = stored.apply(reaction.writes(), nowNs);
     before.entrySet().removeIf(each -> Objects.equals(each.getValue(), stored.item(each.getKey())));
     List<String> newValues = new ArrayList<>();
-    before.forEach(
-        (key, item) -> {
-          if (item == null || !item.value().equals(stored.values().get(key))) {
-            newValues.add(key);
-          }
-        });
+    before.forEach((key, item) -> {
+      if (item == null || !item.value().equals(stored.values().get(key))) {
+        newValues.add(key);
+      }
+    });
     try {
       List<AppTable> tables = newValues.isEmpty() ? List.of() : computeAfterWrite(app, newValues);
       if (!before.isEmpty()) {
@@ -290,13 +289,12 @@ public final class Controller {
   /** Reports the other apps that fail, but throws if this one does or a switch is too full. */
   private List<AppTable> computeAfterWrite(App writer, List<String> keys) {
     keys.forEach(key -> plan.snapshot().storeChanged(writer, key));
-    return plan.compute(
-        failure -> {
-          if (failure.app() == null || failure.app().name().equals(writer.name())) {
-            throw failure.cause();
-          }
-          problems.add(failure.cause().getMessage());
-        });
+    return plan.compute(failure -> {
+      if (failure.app() == null || failure.app().name().equals(writer.name())) {
+        throw failure.cause();
+      }
+      problems.add(failure.cause().getMessage());
+    });
   }
 
   private void requireRoom(App app, Reaction reaction) {

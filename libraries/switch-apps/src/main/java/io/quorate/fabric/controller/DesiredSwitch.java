@@ -93,13 +93,12 @@ final class DesiredSwitch {
             written.meters().stream().<Installed>map(Installed.OfMeter::new),
             written.flows().stream().<Installed>map(Installed.OfFlow::new))
         .flatMap(things -> things)
-        .forEach(
-            thing -> {
-              if (!writtenKeys.add(thing.key()) && thing.key() instanceof Installed.Id id) {
-                throw definedTwice(id);
-              }
-              putSampled(thing.key(), thing);
-            });
+        .forEach(thing -> {
+          if (!writtenKeys.add(thing.key()) && thing.key() instanceof Installed.Id id) {
+            throw definedTwice(id);
+          }
+          putSampled(thing.key(), thing);
+        });
     for (AppTable table : tables) {
       requireFit(table);
       take(table);
@@ -232,15 +231,14 @@ final class DesiredSwitch {
     List<Installed> add = new ArrayList<>();
     List<Installed> remove = new ArrayList<>();
     List<Long> staleCookies = new ArrayList<>();
-    sent.forEach(
-        (key, before) -> {
-          Installed now = held.get(key);
-          if (now == null && before instanceof Installed.Learned(long cookie)) {
-            staleCookies.add(cookie);
-          } else if (!Objects.equals(now, before)) {
-            (now == null ? remove : add).add(now == null ? Objects.requireNonNull(before) : now);
-          }
-        });
+    sent.forEach((key, before) -> {
+      Installed now = held.get(key);
+      if (now == null && before instanceof Installed.Learned(long cookie)) {
+        staleCookies.add(cookie);
+      } else if (!Objects.equals(now, before)) {
+        (now == null ? remove : add).add(now == null ? Objects.requireNonNull(before) : now);
+      }
+    });
     sent = new LinkedHashMap<>();
     return new Update(name, entries(add), entries(remove), staleCookies);
   }
@@ -303,10 +301,9 @@ final class DesiredSwitch {
     List<LearnTemplate> templates = templates(written).toList();
     List<Flow> others =
         installed.flows().stream()
-            .filter(
-                flow ->
-                    !Table.isLearned(flow.cookie())
-                        && templates.stream().noneMatch(each -> made(each, flow)))
+            .filter(flow ->
+                !Table.isLearned(flow.cookie())
+                    && templates.stream().noneMatch(each -> made(each, flow)))
             .toList();
     return Update.between(
         name, new Entries(installed.groups(), others, installed.meters()), entries(), stale);
@@ -315,11 +312,8 @@ final class DesiredSwitch {
   private static Stream<LearnTemplate> templates(Entries of) {
     return of.flows().stream()
         .flatMap(flow -> flow.actions().stream())
-        .flatMap(
-            action ->
-                action instanceof Action.Learn learn
-                    ? Stream.of(learn.template())
-                    : Stream.empty());
+        .flatMap(action ->
+            action instanceof Action.Learn learn ? Stream.of(learn.template()) : Stream.empty());
   }
 
   private boolean made(LearnTemplate template, Flow flow) {

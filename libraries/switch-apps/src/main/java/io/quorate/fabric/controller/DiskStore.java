@@ -180,20 +180,18 @@ final class DiskStore implements Store {
   private static String escape(String text) {
     return SPECIAL
         .matcher(text)
-        .replaceAll(
-            found ->
-                found
-                    .group()
-                    .chars()
-                    .mapToObj(c -> String.format(Locale.ROOT, "%%%04x", c))
-                    .collect(Collectors.joining()));
+        .replaceAll(found ->
+            found
+                .group()
+                .chars()
+                .mapToObj(c -> String.format(Locale.ROOT, "%%%04x", c))
+                .collect(Collectors.joining()));
   }
 
   private static String unescape(String text) {
     return ESCAPE
         .matcher(text)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(Character.toString(Integer.parseInt(found.group(1), 16))));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(Character.toString(Integer.parseInt(found.group(1), 16))));
   }
 }

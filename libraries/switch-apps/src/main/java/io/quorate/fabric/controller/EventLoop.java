@@ -25,16 +25,14 @@ public interface EventLoop extends Executor {
   default <T> void await(
       CompletableFuture<T> future, Consumer<T> onValue, Consumer<String> onFailure) {
     var _ =
-        future.whenComplete(
-            (value, failure) -> {
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
-              execute(
-                  cause == null
-                      ? () -> onValue.accept(value)
-                      : () ->
-                          onFailure.accept(
-                              Objects.requireNonNullElse(cause.getMessage(), cause.toString())));
-            });
+        future.whenComplete((value, failure) -> {
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          execute(
+              cause == null
+                  ? () -> onValue.accept(value)
+                  : () ->
+                      onFailure.accept(
+                          Objects.requireNonNullElse(cause.getMessage(), cause.toString())));
+        });
   }
 }

@@ -111,13 +111,12 @@ public final class ManagedSwitches {
       Managed to = named(step.update().switchName());
       if (to.session.isDriving()) {
         to.session.send(step.update());
-        to.session.whenConfirmed(
-            () -> {
-              to.changes += step.update().size();
-              if (step.awaited()) {
-                send(order.confirmed(step));
-              }
-            });
+        to.session.whenConfirmed(() -> {
+          to.changes += step.update().size();
+          if (step.awaited()) {
+            send(order.confirmed(step));
+          }
+        });
       }
     }
   }
@@ -165,11 +164,10 @@ public final class ManagedSwitches {
       UpdateOrder.Step step = order.sync(name, installed);
       send(List.of(step));
       int size = step.update().size();
-      session.whenConfirmed(
-          () -> {
-            lastFailure = "";
-            loop.report(name + " is synchronised: " + size + (size == 1 ? " change" : " changes"));
-          });
+      session.whenConfirmed(() -> {
+        lastFailure = "";
+        loop.report(name + " is synchronised: " + size + (size == 1 ? " change" : " changes"));
+      });
     }
 
     @Override

@@ -126,12 +126,11 @@ public final class SharedPlan {
     Set<String> failures = new LinkedHashSet<>();
     failingSwitches.clear();
     plan.commit(
-        plan.compute(
-            failure -> {
-              failures.add(failure.cause().getMessage());
-              String name = failure.switchName();
-              failingSwitches.addAll(name == null ? plan.switchNames() : List.of(name));
-            }));
+        plan.compute(failure -> {
+          failures.add(failure.cause().getMessage());
+          String name = failure.switchName();
+          failingSwitches.addAll(name == null ? plan.switchNames() : List.of(name));
+        }));
     failures.stream().filter(line -> !reported.contains(line)).forEach(problems);
     reported = failures;
     plan.takeWarnings().forEach(problems);

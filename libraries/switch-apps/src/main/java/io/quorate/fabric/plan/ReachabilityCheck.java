@@ -121,13 +121,12 @@ public final class ReachabilityCheck {
     List<Host> servers = hosts(serviceFabric, Host.Role.SERVICE);
     List<String> troubles =
         servers.stream()
-            .flatMap(
-                host -> {
-                  Link own = ways.joining(host.name(), host.attachedTo());
-                  return trouble(leader, host.attachedTo(), List.of(own))
-                      .or(() -> trouble(host.attachedTo(), edge, List.of(own)))
-                      .stream();
-                })
+            .flatMap(host -> {
+              Link own = ways.joining(host.name(), host.attachedTo());
+              return trouble(leader, host.attachedTo(), List.of(own))
+                  .or(() -> trouble(host.attachedTo(), edge, List.of(own)))
+                  .stream();
+            })
             .toList();
     return troubles.isEmpty() || servers.size() - troubles.size() >= serviceFabric.hostsNeeded()
         ? Optional.empty()
@@ -164,10 +163,9 @@ public final class ReachabilityCheck {
     }
     return links.stream()
         .filter(link -> sendingNs(link) * clients > retryNs)
-        .map(
-            link ->
-                "link %s carries %s kbit/s, less than the clients send"
-                    .formatted(link.name(), link.bitsPerSecond() / BITS_PER_KBIT))
+        .map(link ->
+            "link %s carries %s kbit/s, less than the clients send"
+                .formatted(link.name(), link.bitsPerSecond() / BITS_PER_KBIT))
         .findFirst();
   }
 

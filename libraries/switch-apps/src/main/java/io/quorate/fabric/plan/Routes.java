@@ -78,11 +78,8 @@ public final class Routes {
 
   private static Comparator<Switch.Port> byNames(Switch of, LinkPorts plugs) {
     return Comparator.comparing(Switch.Port::peer)
-        .thenComparing(
-            port ->
-                Optional.ofNullable(plugs.link(of.name(), port.number()))
-                    .map(Link::name)
-                    .orElse(""));
+        .thenComparing(port ->
+            Optional.ofNullable(plugs.link(of.name(), port.number())).map(Link::name).orElse(""));
   }
 
   /** In nanoseconds, and never 0, so that no path has a loop. */

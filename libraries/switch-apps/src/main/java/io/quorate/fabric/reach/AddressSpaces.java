@@ -66,9 +66,8 @@ public final class AddressSpaces {
         && !space.equals(of(probe.to()))
         && (fixed.contains(new Address(space, address))
             || leased.stream()
-                .anyMatch(
-                    each ->
-                        each.space().equals(space) && each.addresses().contains(new Ip(address))));
+                .anyMatch(each ->
+                    each.space().equals(space) && each.addresses().contains(new Ip(address))));
   }
 
   private String ofVlan(int vlan) {

@@ -150,13 +150,10 @@ public record SamplerTables(
     }
     for (Selection each : selections) {
       if (each.rule().selectsDrops()) {
-        tables.forEach(
-            table ->
-                all.add(
-                    entry(
-                        table(each),
-                        Match.ANY.with(Field.IN_PORT, table + 1L),
-                        action(each, table))));
+        tables.forEach(table ->
+            all.add(
+                entry(
+                    table(each), Match.ANY.with(Field.IN_PORT, table + 1L), action(each, table))));
       } else {
         all.add(entry(table(each), each.match(), each.isCopied() ? COPY : action(each, 0)));
       }
@@ -208,11 +205,10 @@ public record SamplerTables(
   /** An entry as it was before {@link #addTo}. */
   public static Flow withoutVisits(Flow flow) {
     List<Action> actions = new ArrayList<>(flow.actions());
-    actions.removeIf(
-        action ->
-            action instanceof Action.Resubmit(int _, int table)
-                && table >= Sampling.FIRST_TABLE
-                && table <= Flow.TABLE_MAX);
+    actions.removeIf(action ->
+        action instanceof Action.Resubmit(int _, int table)
+            && table >= Sampling.FIRST_TABLE
+            && table <= Flow.TABLE_MAX);
     return flow.withActions(actions);
   }
 

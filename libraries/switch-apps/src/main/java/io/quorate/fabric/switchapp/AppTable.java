@@ -105,13 +105,12 @@ public final class AppTable {
 
   /** Visits the keys in the order in which a computation from nothing adds them. */
   public void forEachKey(Consumer<Object> visitor) {
-    visit(
-        slot -> {
-          Installed parsed = slot.parsed();
-          if (parsed != null) {
-            visitor.accept(parsed.key());
-          }
-        });
+    visit(slot -> {
+      Installed parsed = slot.parsed();
+      if (parsed != null) {
+        visitor.accept(parsed.key());
+      }
+    });
   }
 
   ParsedTable parsed() {

@@ -41,11 +41,10 @@ final class ConfigReader {
   static <C extends Record> C read(App app, SwitchApp<C> code) {
     Class<?> type =
         configType(code.getClass())
-            .orElseThrow(
-                () ->
-                    AppErrors.refusal(
-                        "its class does not name a config record",
-                        "write \"implements SwitchApp<Config>\""));
+            .orElseThrow(() ->
+                AppErrors.refusal(
+                    "its class does not name a config record",
+                    "write \"implements SwitchApp<Config>\""));
     for (Entry.Keyed each : app.settings().table("settings").values()) {
       refusePlaceholder(each.key(), code.names().getFirst(), keys(type));
     }

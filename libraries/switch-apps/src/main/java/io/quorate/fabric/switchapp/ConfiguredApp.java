@@ -16,10 +16,8 @@ record ConfiguredApp<C extends Record>(App app, SwitchApp<C> code, C config) {
         @Override
         protected Boolean computeValue(Class<?> type) {
           return Arrays.stream(type.getMethods())
-              .anyMatch(
-                  each ->
-                      each.getName().equals("factsOf")
-                          && each.getDeclaringClass() != SwitchApp.class);
+              .anyMatch(each ->
+                  each.getName().equals("factsOf") && each.getDeclaringClass() != SwitchApp.class);
         }
       };
 

@@ -109,13 +109,12 @@ final class Facts {
     Map<Query, List<Record>> old = group(index, before);
     Map<Query, List<Record>> now = group(index, after);
     old.keySet().forEach(query -> now.putIfAbsent(query, List.of()));
-    now.forEach(
-        (query, facts) -> {
-          if (!facts.equals(old.get(query))) {
-            setAnswer(query, origin, facts);
-            dependencies.changed(index.by() == By.WHOLE_FACT ? index : query, query.value());
-          }
-        });
+    now.forEach((query, facts) -> {
+      if (!facts.equals(old.get(query))) {
+        setAnswer(query, origin, facts);
+        dependencies.changed(index.by() == By.WHOLE_FACT ? index : query, query.value());
+      }
+    });
   }
 
   private void setAnswer(Query query, Origin origin, List<Record> facts) {

@@ -111,10 +111,9 @@ public final class Snapshot {
       }
       snapshot.new Publisher(app).refresh();
     }
-    snapshot.forEachFailedFacts(
-        (_, failure) -> {
-          throw failure;
-        });
+    snapshot.forEachFailedFacts((_, failure) -> {
+      throw failure;
+    });
     return snapshot;
   }
 

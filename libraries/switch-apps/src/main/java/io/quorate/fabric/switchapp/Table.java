@@ -104,12 +104,11 @@ public final class Table {
   /** A {@link #piece} for each port of this switch. The caller does not depend on the ports. */
   public void forEachPort(Consumer<Port> entries) {
     Scene scene = snapshot.scene();
-    piece(
-        () -> {
-          for (int number : scene.portNumbers(switchName)) {
-            piece(() -> entries.accept(scene.port(switchName, number).orElseThrow()));
-          }
-        });
+    piece(() -> {
+      for (int number : scene.portNumbers(switchName)) {
+        piece(() -> entries.accept(scene.port(switchName, number).orElseThrow()));
+      }
+    });
   }
 
   /** A {@link #piece} for each distinct fact of a type. The caller does not depend on the facts. */
@@ -210,10 +209,9 @@ public final class Table {
 
   String nextName() {
     return nextApp()
-        .orElseThrow(
-            () ->
-                AppErrors.refusal(
-                    "none of the following apps accepts all packets", "add one to its \"goto\""));
+        .orElseThrow(() ->
+            AppErrors.refusal(
+                "none of the following apps accepts all packets", "add one to its \"goto\""));
   }
 
   /** True if there is an app for {@link #next}. */
@@ -224,11 +222,10 @@ public final class Table {
   private Optional<String> nextApp() {
     return wantingAll().stream()
         .findFirst()
-        .or(
-            () ->
-                gotos().reversed().stream()
-                    .filter(name -> !snapshot.app(name).gotos().isEmpty())
-                    .findFirst());
+        .or(() ->
+            gotos().reversed().stream()
+                .filter(name -> !snapshot.app(name).gotos().isEmpty())
+                .findFirst());
   }
 
   private List<String> wantingAll() {

@@ -175,11 +175,10 @@ final class BridgingTest {
                 .replace("c1: 10, ", ""));
     assertThat(
             IntStream.rangeClosed(2, 41)
-                .filter(
-                    vlan ->
-                        ranged
-                            .send("trunk", Ethernet.pushTag(from(2), Ethernet.TYPE_VLAN, vlan))
-                            .contains("c1")))
+                .filter(vlan ->
+                    ranged
+                        .send("trunk", Ethernet.pushTag(from(2), Ethernet.TYPE_VLAN, vlan))
+                        .contains("c1")))
         .containsExactlyElementsOf(
             IntStream.rangeClosed(11, 31).filter(vlan -> vlan != 30).boxed().toList());
   }

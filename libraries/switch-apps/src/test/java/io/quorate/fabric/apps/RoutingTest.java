@@ -170,14 +170,14 @@ final class RoutingTest {
         new TestNetwork(
             CAMPUS.substring(0, CAMPUS.indexOf("pipeline:"))
                 + """
-        pipeline:
-          susan: {table: 0, goto: [L2, DNAT, VLAN]}
-          VLAN: {table: 12}
-          L2: {table: 13, terminates: true, goto: [ARP, L3]}
-          DNAT: {table: 15, goto: L3, config: {forward: {protocol: UDP, from: 10.0.2.100:53, to: 10.0.2.13:5353}}}
-          ARP: {table: 16}
-          L3: {table: 17, lookup: L2, config: {gateways: [address: 10.0.1.1/24, address: 10.0.2.1/24]}}
-        """);
+                pipeline:
+                  susan: {table: 0, goto: [L2, DNAT, VLAN]}
+                  VLAN: {table: 12}
+                  L2: {table: 13, terminates: true, goto: [ARP, L3]}
+                  DNAT: {table: 15, goto: L3, config: {forward: {protocol: UDP, from: 10.0.2.100:53, to: 10.0.2.13:5353}}}
+                  ARP: {table: 16}
+                  L3: {table: 17, lookup: L2, config: {gateways: [address: 10.0.1.1/24, address: 10.0.2.1/24]}}
+                """);
     for (String client : List.of("a1", "b2")) {
       assertThat(flat.send(client, flat.udp(client, ROUTER, "10.0.2.100", 53)))
           .containsOnlyOnce("c2");

@@ -159,10 +159,9 @@ final class UsersAppsTest {
       """;
 
   private static Own taking(int registers) {
-    return new Own(
-        own ->
-            IntStream.range(0, registers)
-                .forEach(i -> own.add(100 + i, "udp,tp_dst=7", own.register("r" + i).set(1))));
+    return new Own(own ->
+        IntStream.range(0, registers)
+            .forEach(i -> own.add(100 + i, "udp,tp_dst=7", own.register("r" + i).set(1))));
   }
 
   @ParameterizedTest

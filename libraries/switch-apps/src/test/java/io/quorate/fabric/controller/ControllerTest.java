@@ -86,14 +86,10 @@ final class ControllerTest {
     Controller controller = Controller.withSamplerEntries(sampled(64), Store.inMemory(), 0);
     assertThat(controller.reconfigure(sampled(5), 0).updates())
         .hasSize(3)
-        .allSatisfy(
-            update -> {
-              assertThat(update.add().flows())
-                  .singleElement()
-                  .asString()
-                  .contains("probability=13107");
-              assertThat(update.remove().flows()).isEmpty();
-            });
+        .allSatisfy(update -> {
+          assertThat(update.add().flows()).singleElement().asString().contains("probability=13107");
+          assertThat(update.remove().flows()).isEmpty();
+        });
   }
 
   /** L2 and DNAT search their tables several times; the end of one search is no drop. */
@@ -145,15 +141,11 @@ final class ControllerTest {
     assertThat(net.controller.reconfigure(parse(CAMPUS), 0).updates()).isEmpty();
     assertThat(net.controller.reconfigure(parse(campusWith("16.5.0", "16.6.0")), 0).updates())
         .hasSize(3)
-        .allSatisfy(
-            update -> {
-              assertThat(update.add().flows()).singleElement().asString().contains("172.16.6.0/24");
-              assertThat(update.remove().flows())
-                  .singleElement()
-                  .asString()
-                  .contains("172.16.5.0/24");
-              assertThat(update.staleCookies()).isEmpty();
-            });
+        .allSatisfy(update -> {
+          assertThat(update.add().flows()).singleElement().asString().contains("172.16.6.0/24");
+          assertThat(update.remove().flows()).singleElement().asString().contains("172.16.5.0/24");
+          assertThat(update.staleCookies()).isEmpty();
+        });
   }
 
   @Test
@@ -193,12 +185,11 @@ final class ControllerTest {
   private static TestNetwork withRegisters(int count) {
     return start(
         campusWithApp("Custom", ""),
-        new Custom(
-            (own, _) -> {
-              String[] marks = new String[count];
-              Arrays.setAll(marks, n -> own.register("mark " + n).set(1));
-              own.add(100, "ip", Table.join(marks), own.next());
-            }));
+        new Custom((own, _) -> {
+          String[] marks = new String[count];
+          Arrays.setAll(marks, n -> own.register("mark " + n).set(1));
+          own.add(100, "ip", Table.join(marks), own.next());
+        }));
   }
 
   @Test
@@ -267,19 +258,16 @@ final class ControllerTest {
       delimiter = '|',
       textBlock =
           """
-      ip | goto_table:20 | outside the app's goto and lookup
-      ip | clone(resubmit(,0)) | outside the app's goto and lookup
-      ip | learn(table=16,eth_dst) | use Table.learn
-      ip | group:5 | use Table.addGroup
-      idle_timeout=5 | drop | it has a timeout
-      '' | drop | the same match and priority
-      """)
+          ip | goto_table:20 | outside the app's goto and lookup
+          ip | clone(resubmit(,0)) | outside the app's goto and lookup
+          ip | learn(table=16,eth_dst) | use Table.learn
+          ip | group:5 | use Table.addGroup
+          idle_timeout=5 | drop | it has a timeout
+          '' | drop | the same match and priority
+          """)
   void anEntryThatBreaksTheContractIsRefused(String match, String actions, String message) {
-    assertThatThrownBy(
-            () ->
-                start(
-                    campusWithApp("Custom", ""),
-                    new Custom((own, _) -> own.add(1, match, actions))))
+    assertThatThrownBy(() ->
+            start(campusWithApp("Custom", ""), new Custom((own, _) -> own.add(1, match, actions))))
         .isInstanceOf(BadFile.class)
         .hasMessageContainingAll("app \"Custom\"", message);
   }
@@ -289,13 +277,12 @@ final class ControllerTest {
     TestNetwork net =
         start(
             campusWithApp("Custom", ""),
-            new Custom(
-                (own, now) -> {
-                  if (now.store().containsValue("13") || !now.port("A:B").up()) {
-                    throw new IllegalStateException("unlucky");
-                  }
-                  own.add(100, "dl_src=guest", "controller");
-                }));
+            new Custom((own, now) -> {
+              if (now.store().containsValue("13") || !now.port("A:B").up()) {
+                throw new IllegalStateException("unlucky");
+              }
+              own.add(100, "dl_src=guest", "controller");
+            }));
     assertThat(net.send("guest", Arp.request(net.mac("guest"), 1, 2))).isEmpty();
     assertThat(net.send("guest", net.udp("guest", 2, "a1", 13))).isEmpty();
     net.link("B", "b2", false);
@@ -334,12 +321,12 @@ final class ControllerTest {
     String text =
         TestFabrics.text("wan-three")
             + """
-        pipeline:
-          admission: {goto: [classifier, forwarding]}
-          classifier: {goto: ordering}
-          ordering: {goto: forwarding}
-          forwarding:
-        """;
+            pipeline:
+              admission: {goto: [classifier, forwarding]}
+              classifier: {goto: ordering}
+              ordering: {goto: forwarding}
+              forwarding:
+            """;
     Fabric fabric = parse(text);
     Controller controller = new Controller(fabric, Store.inMemory(), 0);
     Entries all =

@@ -155,11 +155,10 @@ final class IncrementalTest {
           int others = now.facts(Tag.class, tag.key()).getFirst().value();
           own.add(200 + others, "udp,tp_dst=" + tag.value(), "group:" + tag.value());
         });
-    own.forEachPort(
-        port -> {
-          String scope = port.up() + " " + now.shared(IncrementalTest::keysBelow, "b2");
-          own.add(300, "arp,in_port=" + port.name(), own.learn(scope, "eth_src"));
-        });
+    own.forEachPort(port -> {
+      String scope = port.up() + " " + now.shared(IncrementalTest::keysBelow, "b2");
+      own.add(300, "arp,in_port=" + port.name(), own.learn(scope, "eth_src"));
+    });
     own.piece(() -> own.add(400 + now.hosts().size() + now.liveLinks().size(), "ipv6", "drop"));
     own.forEachFact(
         AddressLease.class, lease -> own.add(500, "ip,nw_src=" + lease.ip(), own.next()));

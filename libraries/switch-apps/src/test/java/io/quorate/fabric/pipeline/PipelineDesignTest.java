@@ -437,10 +437,10 @@ final class PipelineDesignTest {
                 new TextFile(
                     "x.yaml",
                     """
-            classifier: {goto: L2, terminates: no, jar: "it's, {a}.jar"}
-            L2:
-              config: {addresses: 10 to 20, forget: ["5s", 'a "b"', {c: , d: 1}, "\\u201c \\\\ \\ud83d"]}
-            """))
+                    classifier: {goto: L2, terminates: no, jar: "it's, {a}.jar"}
+                    L2:
+                      config: {addresses: 10 to 20, forget: ["5s", 'a "b"', {c: , d: 1}, "\\u201c \\\\ \\ud83d"]}
+                    """))
             .design();
 
     Fabric fabric = plain.with(design);
@@ -478,9 +478,8 @@ final class PipelineDesignTest {
     assertThat(ways)
         .containsExactlyElementsOf(
             design.apps().stream()
-                .flatMap(
-                    app ->
-                        app.gotos().stream().map(to -> app.table() + " " + design.app(to).table()))
+                .flatMap(app ->
+                    app.gotos().stream().map(to -> app.table() + " " + design.app(to).table()))
                 .toList());
   }
 

@@ -61,14 +61,13 @@ final class FlowTotals {
 
   /** Moves all sums of another table here. */
   void takeAll(FlowTotals other) {
-    other.flows.forEach(
-        (key, from) -> {
-          Sums to = sums(key);
-          to.weighted.add(from.weighted);
-          if (from.unweighted != null) {
-            from.unweighted.forEach((rate, sum) -> add(to, rate, sum));
-          }
-        });
+    other.flows.forEach((key, from) -> {
+      Sums to = sums(key);
+      to.weighted.add(from.weighted);
+      if (from.unweighted != null) {
+        from.unweighted.forEach((rate, sum) -> add(to, rate, sum));
+      }
+    });
     other.flows.clear();
     other.unweightedCount = 0;
   }

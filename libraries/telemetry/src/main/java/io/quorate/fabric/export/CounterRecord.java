@@ -18,13 +18,15 @@ public enum CounterRecord {
       """
       ifIndex ifType ifSpeed:8 ifDirection ifStatus ifInOctets:8 ifInUcastPkts ifInMulticastPkts
       ifInBroadcastPkts ifInDiscards ifInErrors ifInUnknownProtos ifOutOctets:8 ifOutUcastPkts
-      ifOutMulticastPkts ifOutBroadcastPkts ifOutDiscards ifOutErrors ifPromiscuousMode"""),
+      ifOutMulticastPkts ifOutBroadcastPkts ifOutDiscards ifOutErrors ifPromiscuousMode\
+      """),
   ETHERNET(
       2,
       """
       alignmentErrors fcsErrors singleCollisionFrames multipleCollisionFrames sqeTestErrors
       deferredTransmissions lateCollisions excessiveCollisions internalMacTransmitErrors
-      carrierSenseErrors frameTooLongs internalMacReceiveErrors symbolErrors"""),
+      carrierSenseErrors frameTooLongs internalMacReceiveErrors symbolErrors\
+      """),
   OPENFLOW_PORT(1004, "datapathId:8 portNumber"),
   PORT_NAME(1005, "portName:0"),
   HOST(2000, "hostname:0 uuidHigh:8 uuidLow:8 machineType osName osRelease:0"),

@@ -158,9 +158,8 @@ public final class DatagramDecoder implements DatagramSink {
    */
   public Map<String, Map<String, Object>> counters() {
     Map<String, Map<String, Object>> named = new TreeMap<>();
-    counters.forEach(
-        (source, values) ->
-            named.put(source.agent.address + " " + SflowDatagram.sourceName(source.id), values));
+    counters.forEach((source, values) ->
+        named.put(source.agent.address + " " + SflowDatagram.sourceName(source.id), values));
     return named;
   }
 }

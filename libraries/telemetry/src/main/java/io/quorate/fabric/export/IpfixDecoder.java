@@ -69,13 +69,12 @@ final class IpfixDecoder {
       message.read(sets, announced);
       Cursor.require(whole);
     } catch (MalformedDatagram e) {
-      message.defined.forEach(
-          (id, template) -> {
-            IpfixTemplate old = templates.find(message.session, id);
-            if (old != null && !old.equals(template)) {
-              define(message.session, id, IpfixTemplate.REFUSED);
-            }
-          });
+      message.defined.forEach((id, template) -> {
+        IpfixTemplate old = templates.find(message.session, id);
+        if (old != null && !old.equals(template)) {
+          define(message.session, id, IpfixTemplate.REFUSED);
+        }
+      });
       throw e;
     }
   }

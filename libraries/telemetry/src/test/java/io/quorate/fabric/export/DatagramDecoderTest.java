@@ -37,7 +37,8 @@ final class DatagramDecoderTest {
       00009001 00000004 deadbeef
       00000003 0000005c 00000001 00000000 01000007 00000200 00000200 00000000
       00000000 00000001 00000001 00000101 00000002 00009001 00000000
-      00000003 00000020 000005dc 00000006 0a000001 0a000002 00000050 00000400 00000000 00000000""";
+      00000003 00000020 000005dc 00000006 0a000001 0a000002 00000050 00000400 00000000 00000000\
+      """;
 
   private final List<Sample> samples = new ArrayList<>();
   private final DatagramDecoder decoder = new DatagramDecoder(samples::add);
@@ -203,9 +204,8 @@ final class DatagramDecoderTest {
     }
     assertThat(count(Statistic.MALFORMED)).isBetween(1_000L, 14_000L);
     assertThat(samples)
-        .allMatch(
-            each ->
-                each.oneIn() >= 1 && each.bytes() >= 0 && !each.key().flow().toString().isEmpty());
+        .allMatch(each ->
+            each.oneIn() >= 1 && each.bytes() >= 0 && !each.key().flow().toString().isEmpty());
   }
 
   static byte[] damaged(byte[] original, SeededRandom random) {

@@ -58,13 +58,12 @@ final class Messages {
   static byte[] sflow(int sequence, int samples, byte[] frame) {
     List<byte[]> all =
         IntStream.range(0, samples)
-            .mapToObj(
-                i ->
-                    SflowEncoder.flowSample(
-                        new SflowEncoder.Source(1, i, 100, 0, 0),
-                        new SflowEncoder.Context("web", 0, 1, 2),
-                        frame,
-                        128))
+            .mapToObj(i ->
+                SflowEncoder.flowSample(
+                    new SflowEncoder.Source(1, i, 100, 0, 0),
+                    new SflowEncoder.Context("web", 0, 1, 2),
+                    frame,
+                    128))
             .toList();
     return SflowEncoder.datagram(0xc0000201, sequence, 1_000_000, all);
   }

@@ -126,11 +126,10 @@ public final class LoopClient implements AutoCloseable {
   private void run(Phase next, Duration duration) {
     trunk
         .executor()
-        .execute(
-            () -> {
-              phase = next;
-              next.start();
-            });
+        .execute(() -> {
+          phase = next;
+          next.start();
+        });
     Future<?> timeout =
         trunk
             .executor()

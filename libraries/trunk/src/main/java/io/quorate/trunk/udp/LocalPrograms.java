@@ -46,9 +46,8 @@ final class LocalPrograms {
     byId.values()
         .removeIf(program -> program.id > 0 && !program.address.equals(targets.get(program.id)));
     configured.clear();
-    targets.forEach(
-        (id, address) ->
-            configured.put(address, byId.computeIfAbsent(id, _ -> new Program(id, address))));
+    targets.forEach((id, address) ->
+        configured.put(address, byId.computeIfAbsent(id, _ -> new Program(id, address))));
   }
 
   /** The program that a peer means by an id. */
@@ -83,13 +82,8 @@ final class LocalPrograms {
 
   Stream<RelayEndpoint> stats(int trunk) {
     return byId.values().stream()
-        .map(
-            program ->
-                new RelayEndpoint(
-                    trunk,
-                    program.id,
-                    Address.of(program.address),
-                    program.id < 0,
-                    program.datagrams));
+        .map(program ->
+            new RelayEndpoint(
+                trunk, program.id, Address.of(program.address), program.id < 0, program.datagrams));
   }
 }

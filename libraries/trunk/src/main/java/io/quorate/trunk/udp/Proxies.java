@@ -47,16 +47,15 @@ final class Proxies {
   void configure(Map<InetSocketAddress, RemoteEndpoint> proxies) {
     listening.putAll(bindNew(proxies.keySet()));
     configured.clear();
-    listening.forEach(
-        (address, socket) -> {
-          RemoteEndpoint remote = proxies.get(address);
-          if (remote == null) {
-            socket.close();
-          } else {
-            socket.setReceiver((sender, payload) -> forwarder.forward(sender, remote, payload));
-            configured.put(remote, socket);
-          }
-        });
+    listening.forEach((address, socket) -> {
+      RemoteEndpoint remote = proxies.get(address);
+      if (remote == null) {
+        socket.close();
+      } else {
+        socket.setReceiver((sender, payload) -> forwarder.forward(sender, remote, payload));
+        configured.put(remote, socket);
+      }
+    });
     listening.keySet().retainAll(proxies.keySet());
   }
 
@@ -97,16 +96,14 @@ final class Proxies {
         host.isLoopbackAddress() ? new InetSocketAddress(host, 0) : new InetSocketAddress(0);
     UdpSocket socket = new UdpSocket(loop, local, onDrop);
     // Connecting would filter the senders too, but a connected JDK channel skips empty datagrams.
-    socket.setReceiver(
-        (sender, payload) -> {
-          if (sender.equals(flow.program())) {
-            autobound.putLast(flow, socket);
-            forwarder.forward(sender, flow.remote(), payload);
-          } else {
-            onDrop.accept(
-                Address.of(sender) + " answered instead of " + Address.of(flow.program()));
-          }
-        });
+    socket.setReceiver((sender, payload) -> {
+      if (sender.equals(flow.program())) {
+        autobound.putLast(flow, socket);
+        forwarder.forward(sender, flow.remote(), payload);
+      } else {
+        onDrop.accept(Address.of(sender) + " answered instead of " + Address.of(flow.program()));
+      }
+    });
     autobound.put(flow, socket);
     return socket;
   }

@@ -84,26 +84,26 @@ final class TrunkConfigTest {
       quoteCharacter = '`',
       textBlock =
           """
-      batch: NO    | bacth: NO    | 8:5: unknown key "bacth"; did you mean "batch"?
-      batch: NO    | batch: NO;   | 8:12: "NO;" is neither yes nor no
-      batch: NO    | autobind: no | 9:5: key "autobind" appears twice, first on line 8
-      YES}         | YES;         | 4:6: not YAML
-      id: 3        | id: 2        | 10:10: peer 2 is listed twice
-      id: 3        | id: -3       | 10:10: expected a whole number
-      id: 3        | batch: no    | 10:5: the key "id" is missing
-      :7401        | :74010       | 7:14: port 74010
-      example:7400 | example      | 5:22: expected host:port
-      a.example    | https://a    | 5:22: 'https://a:7400' asks for TLS, which is not set up
-      a.example    | http://a/b   | 5:22: expected host:port
-      peers: 5     | peers: 5,00  | 16:10: expected a whole number
-      peers: 5     | peers: 1.000 | 16:10: expected a whole number
-      127.0.0.1    | 0.0.0.0      | 2:9: refusing to listen on 0.0.0.0:7400 without TLS
-      1.5 MiB      | 1GiB         | 12:12: expected a size from 1B to 256MiB
-      water: 100   | water: 2KiB  | 14:14: expected a size from 0B to 1023B
-      peers: 5     | peers: 1     | 5:3: there are 2 peers, but limits.peers is 1
-      500ms        | 500          | 18:15: "500" has no unit
-      500ms        | 5ms          | 18:15: dead-after must be between
-      """)
+          batch: NO    | bacth: NO    | 8:5: unknown key "bacth"; did you mean "batch"?
+          batch: NO    | batch: NO;   | 8:12: "NO;" is neither yes nor no
+          batch: NO    | autobind: no | 9:5: key "autobind" appears twice, first on line 8
+          YES}         | YES;         | 4:6: not YAML
+          id: 3        | id: 2        | 10:10: peer 2 is listed twice
+          id: 3        | id: -3       | 10:10: expected a whole number
+          id: 3        | batch: no    | 10:5: the key "id" is missing
+          :7401        | :74010       | 7:14: port 74010
+          example:7400 | example      | 5:22: expected host:port
+          a.example    | https://a    | 5:22: 'https://a:7400' asks for TLS, which is not set up
+          a.example    | http://a/b   | 5:22: expected host:port
+          peers: 5     | peers: 5,00  | 16:10: expected a whole number
+          peers: 5     | peers: 1.000 | 16:10: expected a whole number
+          127.0.0.1    | 0.0.0.0      | 2:9: refusing to listen on 0.0.0.0:7400 without TLS
+          1.5 MiB      | 1GiB         | 12:12: expected a size from 1B to 256MiB
+          water: 100   | water: 2KiB  | 14:14: expected a size from 0B to 1023B
+          peers: 5     | peers: 1     | 5:3: there are 2 peers, but limits.peers is 1
+          500ms        | 500          | 18:15: "500" has no unit
+          500ms        | 5ms          | 18:15: dead-after must be between
+          """)
   void aMistakeHasItsLine(String right, String wrong, String message) {
     assertThatThrownBy(() -> parse(FILE.replace(right, wrong)))
         .isInstanceOf(ConfigException.class)

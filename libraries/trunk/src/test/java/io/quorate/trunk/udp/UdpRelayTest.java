@@ -119,12 +119,11 @@ final class UdpRelayTest {
 
     assertThat(pass(server, pass(client, proxy, server, length), client, length)).isEqualTo(proxy);
     assertThat(relays)
-        .allSatisfy(
-            relay ->
-                assertThat(relay.stats().endpoints())
-                    .filteredOn(RelayEndpoint::autobound)
-                    .extracting(RelayEndpoint::datagrams)
-                    .containsExactly(1L));
+        .allSatisfy(relay ->
+            assertThat(relay.stats().endpoints())
+                .filteredOn(RelayEndpoint::autobound)
+                .extracting(RelayEndpoint::datagrams)
+                .containsExactly(1L));
   }
 
   @Test
@@ -140,11 +139,8 @@ final class UdpRelayTest {
       pass(server, steady, client, 4);
     }
     assertThat(relays)
-        .allSatisfy(
-            relay ->
-                assertThat(relay.stats().endpoints())
-                    .filteredOn(RelayEndpoint::autobound)
-                    .hasSize(2));
+        .allSatisfy(relay ->
+            assertThat(relay.stats().endpoints()).filteredOn(RelayEndpoint::autobound).hasSize(2));
   }
 
   @Test
@@ -204,12 +200,12 @@ final class UdpRelayTest {
       delimiter = '|',
       textBlock =
           """
-      {id: 1, peer: 9, listen: 127.0.0.1:5}                      | there is no peer 9
-      {id: 1, peer: 2, listen: 0.0.0.0:5}                        | refusing to accept UDP
-      {id: 1, peer: 2, target: 127.0.0.1:5}                      | has either
-      {id: 1, target: 127.0.0.1:5}, {id: 1, target: 127.0.0.1:6} | listed twice
-      {id: 1, target: 127.0.0.1:5}, {id: 2, target: 127.0.0.1:5} | another endpoint
-      """)
+          {id: 1, peer: 9, listen: 127.0.0.1:5}                      | there is no peer 9
+          {id: 1, peer: 2, listen: 0.0.0.0:5}                        | refusing to accept UDP
+          {id: 1, peer: 2, target: 127.0.0.1:5}                      | has either
+          {id: 1, target: 127.0.0.1:5}, {id: 1, target: 127.0.0.1:6} | listed twice
+          {id: 1, target: 127.0.0.1:5}, {id: 2, target: 127.0.0.1:5} | another endpoint
+          """)
   void aWrongEndpointHasItsLine(String endpoints, String problem) {
     assertThatThrownBy(
             () -> RelayConfig.from(ConfigValue.parse("a.yaml", file(1, "{id: 2}", endpoints))))

@@ -114,11 +114,9 @@ final class ApiCall {
     next.put("marker", List.of(marker));
     next.put("page_reverse", isBackwards ? List.of("True") : List.of());
     List<String> pairs = new ArrayList<>();
-    next.forEach(
-        (name, values) ->
-            values.forEach(
-                v ->
-                    pairs.add(URLEncoder.encode(name, UTF_8) + "=" + URLEncoder.encode(v, UTF_8))));
+    next.forEach((name, values) ->
+        values.forEach(
+            v -> pairs.add(URLEncoder.encode(name, UTF_8) + "=" + URLEncoder.encode(v, UTF_8))));
     return origin() + path(request.target()) + "?" + String.join("&", pairs);
   }
 

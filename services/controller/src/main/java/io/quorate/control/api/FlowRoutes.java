@@ -119,11 +119,10 @@ final class FlowRoutes {
       stages.put(each.table(), each.name());
     }
     return core.desired(switchName).flows().stream()
-        .map(
-            flow ->
-                AttributeMap.of("table", flow.table())
-                    .with("stage", stages.getOrDefault(flow.table(), ""))
-                    .with("text", flow.toString()))
+        .map(flow ->
+            AttributeMap.of("table", flow.table())
+                .with("stage", stages.getOrDefault(flow.table(), ""))
+                .with("text", flow.toString()))
         .toList();
   }
 
@@ -149,19 +148,17 @@ final class FlowRoutes {
   private CompletableFuture<?> installed(ApiCall call) {
     Duration timeout = Duration.ofSeconds((Long) call.value(TIMEOUT).orElse(INSTALL_SECONDS));
     return core.awaitInstalled(timeout)
-        .thenApply(
-            behind -> {
-              if (!behind.isEmpty()) {
-                throw new ApiException(
-                    504,
-                    "NotInstalled",
-                    call.caller().isAdmin()
-                        ? "these switches have not installed all changes: "
-                            + String.join(", ", behind)
-                        : "not all changes are installed yet");
-              }
-              return AttributeMap.of("installed", true);
-            });
+        .thenApply(behind -> {
+          if (!behind.isEmpty()) {
+            throw new ApiException(
+                504,
+                "NotInstalled",
+                call.caller().isAdmin()
+                    ? "these switches have not installed all changes: " + String.join(", ", behind)
+                    : "not all changes are installed yet");
+          }
+          return AttributeMap.of("installed", true);
+        });
   }
 
   private CompletableFuture<?> changes(ApiCall call) {

@@ -98,9 +98,8 @@ final class MonitoringRoutes {
   /** The labels' values are words and numbers, which need no escapes. */
   private static String meters(String name, String help, String label, Map<?, ?> values) {
     StringBuilder text = new StringBuilder(head(name, help));
-    values.forEach(
-        (key, value) ->
-            text.append("quorate_control_%s{%s=\"%s\"} %s\n".formatted(name, label, key, value)));
+    values.forEach((key, value) ->
+        text.append("quorate_control_%s{%s=\"%s\"} %s\n".formatted(name, label, key, value)));
     return text.toString();
   }
 

@@ -136,11 +136,10 @@ final class QuotaRoutes {
 
   private AttributeMap details(RecordSet records, ApiCall call) {
     String project = project(call);
-    return each(
-        type ->
-            AttributeMap.of("limit", Quotas.limit(records, type, project))
-                .with("used", Quotas.used(records, type, project))
-                .with("reserved", 0));
+    return each(type ->
+        AttributeMap.of("limit", Quotas.limit(records, type, project))
+            .with("used", Quotas.used(records, type, project))
+            .with("reserved", 0));
   }
 
   private AttributeMap set(Edit edit, ApiCall call) {

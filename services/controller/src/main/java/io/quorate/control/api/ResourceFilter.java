@@ -141,15 +141,13 @@ final class ResourceFilter {
     List<String> wanted = texts(attribute);
     return value ->
         (value instanceof Collection<?> items ? items.stream() : Stream.of(value))
-            .anyMatch(
-                item ->
-                    switch (item) {
-                      case null -> wanted.contains("");
-                      case Map<?, ?> object -> hasFields(attribute, object, given);
-                      case Boolean flag ->
-                          wanted.stream().anyMatch(flag.toString()::equalsIgnoreCase);
-                      default -> wanted.contains(item.toString());
-                    });
+            .anyMatch(item ->
+                switch (item) {
+                  case null -> wanted.contains("");
+                  case Map<?, ?> object -> hasFields(attribute, object, given);
+                  case Boolean flag -> wanted.stream().anyMatch(flag.toString()::equalsIgnoreCase);
+                  default -> wanted.contains(item.toString());
+                });
   }
 
   /** For filters such as {@code fixed_ips=ip_address=10.0.0.2} and {@code ip_address_substr=}. */

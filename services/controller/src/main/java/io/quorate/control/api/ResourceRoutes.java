@@ -134,11 +134,10 @@ final class ResourceRoutes {
             path,
             summary,
             call ->
-                core.transact(
-                    edit -> {
-                      call.requireMatch(stored(edit, call));
-                      return change.apply(edit, call);
-                    }))
+                core.transact(edit -> {
+                  call.requireMatch(stored(edit, call));
+                  return change.apply(edit, call);
+                }))
         .conditional()
         .failing(404, 409);
   }
@@ -174,23 +173,21 @@ final class ResourceRoutes {
               listing.prepare(edit);
               return listing.read(edit);
             })
-        .exceptionallyCompose(
-            failure ->
-                failure instanceof StoreUnavailableException store && store.isRefusal()
-                    ? core.transact(listing::read)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            failure instanceof StoreUnavailableException store && store.isRefusal()
+                ? core.transact(listing::read)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<?> show(ApiCall call) {
     ResourceFilter filter = new ResourceFilter(type, call);
-    return core.transact(
-        edit -> {
-          AttributeMap resource = stored(edit, call);
-          if (!filter.accepts(edit, resource)) {
-            throw new ApiException(404, "HTTPNotFound", noun + " does not pass the filters");
-          }
-          return AttributeMap.of(type.name(), ResourceListing.show(type, edit, resource, call));
-        });
+    return core.transact(edit -> {
+      AttributeMap resource = stored(edit, call);
+      if (!filter.accepts(edit, resource)) {
+        throw new ApiException(404, "HTTPNotFound", noun + " does not pass the filters");
+      }
+      return AttributeMap.of(type.name(), ResourceListing.show(type, edit, resource, call));
+    });
   }
 
   private CompletableFuture<?> create(ApiCall call) {

@@ -92,10 +92,9 @@ final class SwitchRoutes {
     String name = call.variable(0);
     return records
         .find(SwitchRecord.class, SwitchRecord.key(name))
-        .orElseThrow(
-            () ->
-                new ApiException(
-                    404, "SwitchNotFound", "switch " + Printable.quoted(name) + " does not exist"));
+        .orElseThrow(() ->
+            new ApiException(
+                404, "SwitchNotFound", "switch " + Printable.quoted(name) + " does not exist"));
   }
 
   private static <T extends Record> Stream<T> all(RecordSet records, Class<T> type, String prefix) {

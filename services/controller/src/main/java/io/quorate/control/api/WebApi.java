@@ -91,9 +91,8 @@ public final class WebApi {
         return route
             .handler
             .apply(new ApiCall(request, route, variables.get()))
-            .thenApply(
-                body ->
-                    new ApiResponse(route.status, route.body(body), List.of(), route.mediaType));
+            .thenApply(body ->
+                new ApiResponse(route.status, route.body(body), List.of(), route.mediaType));
       }
       variables.ifPresent(_ -> allowed.add(route.method));
     }

@@ -55,12 +55,10 @@ final class FlowCount {
       String largest =
           Collections.max(
               needs.keySet(),
-              Comparator.comparingDouble(
-                  project ->
-                      needsOf(project).stream()
-                          .mapToDouble(
-                              thing -> (double) flowsOf(thing) / users.getOrDefault(thing, 1))
-                          .sum()));
+              Comparator.comparingDouble(project ->
+                  needsOf(project).stream()
+                      .mapToDouble(thing -> (double) flowsOf(thing) / users.getOrDefault(thing, 1))
+                      .sum()));
       needs.remove(largest);
       closed.add(largest);
     }
@@ -136,13 +134,12 @@ final class FlowCount {
             .filter(port -> !port.isGateway())
             .flatMap(port -> port.routerId().stream())
             .filter(routers::add)
-            .forEach(
-                router -> {
-                  add(needed, "router " + router, () -> ofRouter(router));
-                  legs(router)
-                      .filter(leg -> !leg.isGateway())
-                      .forEach(leg -> open.add(leg.networkId()));
-                });
+            .forEach(router -> {
+              add(needed, "router " + router, () -> ofRouter(router));
+              legs(router)
+                  .filter(leg -> !leg.isGateway())
+                  .forEach(leg -> open.add(leg.networkId()));
+            });
       }
     }
   }
@@ -165,12 +162,11 @@ final class FlowCount {
     int routes = Stored.router(records, id).map(router -> router.routes().size()).orElse(0);
     return routes
         + legs(id)
-            .mapToInt(
-                leg ->
-                    4 * leg.fixedIps().size()
-                        + (leg.isGateway()
-                            ? records.ids(Stored.SUBNETS_BY_NETWORK, leg.networkId()).size()
-                            : 0))
+            .mapToInt(leg ->
+                4 * leg.fixedIps().size()
+                    + (leg.isGateway()
+                        ? records.ids(Stored.SUBNETS_BY_NETWORK, leg.networkId()).size()
+                        : 0))
             .sum();
   }
 

@@ -44,11 +44,10 @@ record LogicalPort(
     RecordSet records = Stored.in(now);
     return records
         .find(Binding.class, Binding.key(id))
-        .flatMap(
-            binding ->
-                PortRecord.find(records, id)
-                    .filter(fields -> fields.up() && fields.canBeBound())
-                    .map(fields -> from(now, id, binding.switchName(), fields)));
+        .flatMap(binding ->
+            PortRecord.find(records, id)
+                .filter(fields -> fields.up() && fields.canBeBound())
+                .map(fields -> from(now, id, binding.switchName(), fields)));
   }
 
   private static LogicalPort from(FabricView now, String id, String switchName, PortRecord fields) {

@@ -110,12 +110,10 @@ record LogicalRouter(
     }
     Mac mac = Mac.parse(port.mac());
     return port.fixedIps().stream()
-        .flatMap(
-            fixed ->
-                Stored.subnet(Stored.in(now), fixed.subnetId()).stream()
-                    .map(Stored.SubnetFields::prefix)
-                    .map(
-                        net -> new Leg(network, mac, Ip.parse(fixed.ip()), net, port.isGateway())));
+        .flatMap(fixed ->
+            Stored.subnet(Stored.in(now), fixed.subnetId()).stream()
+                .map(Stored.SubnetFields::prefix)
+                .map(net -> new Leg(network, mac, Ip.parse(fixed.ip()), net, port.isGateway())));
   }
 
   /** Of those to one destination the first counts: connected, then static, then the default. */
@@ -190,9 +188,8 @@ record LogicalRouter(
   /** Gives way to a port that was asked to have so high a number. */
   int zone(SwitchView now) {
     return IntStream.iterate(ZONES + number, zone -> zone > 0, zone -> zone - ZONE_STEP)
-        .filter(
-            zone ->
-                Stored.in(now).ids(Stored.INTERFACES_BY_OFPORT, now.name() + "/" + zone).isEmpty())
+        .filter(zone ->
+            Stored.in(now).ids(Stored.INTERFACES_BY_OFPORT, now.name() + "/" + zone).isEmpty())
         .findFirst()
         .orElse(ZONES + number);
   }

@@ -53,11 +53,10 @@ final class Needs {
         id ->
             LogicalRouter.of(now, id)
                 .filter(router -> !Stored.isClosed(now, now.name(), router.project()))
-                .ifPresent(
-                    router -> {
-                      addRouter(id);
-                      router.legs().forEach(leg -> addWithJoined(leg.network().id()));
-                    }));
+                .ifPresent(router -> {
+                  addRouter(id);
+                  router.legs().forEach(leg -> addWithJoined(leg.network().id()));
+                }));
   }
 
   private void addWithJoined(String networkId) {

@@ -56,19 +56,17 @@ final class SecurityGroupStage extends LogicalStage {
     String rules = Stored.RULES_BY_GROUP.prefix(id);
     own.forEachKey(
         rules, ruleId -> FilterRule.of(now, ruleId).ifPresent(it -> add(own, now, group, it)));
-    own.piece(
-        () -> {
-          List<Actions> tries = new ArrayList<>();
-          tries.add(Actions.all(REMOTE_GROUP.set(0), Pass.CHECK_RULES.in(own)));
-          Stored.in(now).ids(Stored.RULES_BY_GROUP, id).stream()
-              .flatMap(ruleId -> FilterRule.of(now, ruleId).map(FilterRule::remoteGroup).stream())
-              .distinct()
-              .flatMap(remote -> numberOf(now, remote).stream())
-              .forEach(
-                  remote ->
-                      tries.add(Actions.all(REMOTE_GROUP.set(remote), Pass.CHECK_MEMBER.in(own))));
-          own.add(100, all(Pass.EACH_REMOTE_GROUP.is(), GROUP.is(group)), Actions.all(tries));
-        });
+    own.piece(() -> {
+      List<Actions> tries = new ArrayList<>();
+      tries.add(Actions.all(REMOTE_GROUP.set(0), Pass.CHECK_RULES.in(own)));
+      Stored.in(now).ids(Stored.RULES_BY_GROUP, id).stream()
+          .flatMap(ruleId -> FilterRule.of(now, ruleId).map(FilterRule::remoteGroup).stream())
+          .distinct()
+          .flatMap(remote -> numberOf(now, remote).stream())
+          .forEach(remote ->
+              tries.add(Actions.all(REMOTE_GROUP.set(remote), Pass.CHECK_MEMBER.in(own))));
+      own.add(100, all(Pass.EACH_REMOTE_GROUP.is(), GROUP.is(group)), Actions.all(tries));
+    });
   }
 
   private static void add(TypedTable own, SwitchView now, int group, FilterRule rule) {
@@ -91,12 +89,11 @@ final class SecurityGroupStage extends LogicalStage {
         Stored.PORTS_BY_GROUP.prefix(id),
         portId ->
             now.shared(SecurityGroupStage::addressesOf, portId)
-                .forEach(
-                    ips ->
-                        own.add(
-                            100,
-                            all(Pass.CHECK_MEMBER.is(), REMOTE_GROUP.is(group), ADDRESS.isIn(ips)),
-                            Pass.CHECK_RULES.in(own))));
+                .forEach(ips ->
+                    own.add(
+                        100,
+                        all(Pass.CHECK_MEMBER.is(), REMOTE_GROUP.is(group), ADDRESS.isIn(ips)),
+                        Pass.CHECK_RULES.in(own))));
   }
 
   private static List<Prefix> addressesOf(FabricView now, String portId) {

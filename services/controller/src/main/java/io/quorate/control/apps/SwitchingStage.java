@@ -55,9 +55,8 @@ final class SwitchingStage extends LogicalStage {
     Match match = all(network.is(), is(ETH_DST, port.mac()));
     if (port.switchName().equals(now.name())) {
       LocalPort.of(now, port.id())
-          .ifPresent(
-              local ->
-                  own.add(200, match, local.select(), own.goTo(LogicalPipeline.INGRESS_FIREWALL)));
+          .ifPresent(local ->
+              own.add(200, match, local.select(), own.goTo(LogicalPipeline.INGRESS_FIREWALL)));
     } else {
       own.add(200, match, Uplinks.sendTo(own, now, port.switchName()));
     }

@@ -33,16 +33,15 @@ record TenantNetwork(
     return records
         .find(Stored.NetworkFields.class, Stored.NETWORKS + id)
         .filter(Stored.NetworkFields::up)
-        .map(
-            fields ->
-                new TenantNetwork(
-                    id,
-                    Objects.requireNonNullElse(fields.projectId(), ""),
-                    fields.number(),
-                    Kind.valueOf(fields.type().toUpperCase(Locale.ROOT)),
-                    Objects.requireNonNullElse(fields.physicalNetwork(), ""),
-                    Objects.requireNonNullElse(fields.segmentationId(), 0),
-                    fields.mtu()));
+        .map(fields ->
+            new TenantNetwork(
+                id,
+                Objects.requireNonNullElse(fields.projectId(), ""),
+                fields.number(),
+                Kind.valueOf(fields.type().toUpperCase(Locale.ROOT)),
+                Objects.requireNonNullElse(fields.physicalNetwork(), ""),
+                Objects.requireNonNullElse(fields.segmentationId(), 0),
+                fields.mtu()));
   }
 
   boolean isPhysical() {

@@ -58,19 +58,16 @@ final class UplinkStage extends LogicalStage implements Upkeep {
    */
   private static void addGuard(TypedTable own, SwitchView now, TenantNetwork network) {
     now.shared(UplinkStage::watchedPorts, now.name())
-        .ifPresent(
-            ports -> {
-              List<Group.Bucket> buckets =
-                  ports.stream()
-                      .map(port -> new Group.Bucket(0, port, own.resubmit().list()))
-                      .toList();
-              own.add(
-                  310,
-                  all(ROUTED.is(1), network.is()),
-                  FORGET_IN_PORT,
-                  ROUTED.set(0),
-                  own.group(new Group(GUARD, Group.Type.FAST_FAILOVER, List.of(), buckets)));
-            });
+        .ifPresent(ports -> {
+          List<Group.Bucket> buckets =
+              ports.stream().map(port -> new Group.Bucket(0, port, own.resubmit().list())).toList();
+          own.add(
+              310,
+              all(ROUTED.is(1), network.is()),
+              FORGET_IN_PORT,
+              ROUTED.set(0),
+              own.group(new Group(GUARD, Group.Type.FAST_FAILOVER, List.of(), buckets)));
+        });
   }
 
   /** The numbers of the sessions' interfaces; empty for a switch without a guard. */
@@ -80,9 +77,8 @@ final class UplinkStage extends LogicalStage implements Upkeep {
     List<Integer> ports =
         witnesses.stream()
             .flatMap(witness -> Uplinks.addressOf(now, witness).stream())
-            .map(
-                address ->
-                    InterfaceRecord.key(switchName, TunnelWatch.portName(address.toString())))
+            .map(address ->
+                InterfaceRecord.key(switchName, TunnelWatch.portName(address.toString())))
             .flatMap(key -> Uplinks.usable(records, key).stream())
             .map(InterfaceRecord::ofport)
             .toList();

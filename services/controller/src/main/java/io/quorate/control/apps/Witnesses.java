@@ -82,25 +82,24 @@ final class Witnesses {
         peers.computeIfAbsent(peer, _ -> new TreeSet<>()).add(each.name());
       }
     }
-    next.forEach(
-        (name, watch) -> {
-          List<String> addresses =
-              peers.getOrDefault(name, new TreeSet<>()).stream()
-                  .filter(peer -> requireNonNull(next.get(peer)).isMember())
-                  .map(peer -> named(peer).address())
-                  .distinct()
-                  .toList();
-          edit.put(
-              TunnelWatch.key(name),
-              new TunnelWatch(
-                  addresses,
-                  watch.witnesses(),
-                  watch.possibleWitnesses(),
-                  watch.guarded(),
-                  watch.isolated(),
-                  watch.standing(),
-                  watch.ticket()));
-        });
+    next.forEach((name, watch) -> {
+      List<String> addresses =
+          peers.getOrDefault(name, new TreeSet<>()).stream()
+              .filter(peer -> requireNonNull(next.get(peer)).isMember())
+              .map(peer -> named(peer).address())
+              .distinct()
+              .toList();
+      edit.put(
+          TunnelWatch.key(name),
+          new TunnelWatch(
+              addresses,
+              watch.witnesses(),
+              watch.possibleWitnesses(),
+              watch.guarded(),
+              watch.isolated(),
+              watch.standing(),
+              watch.ticket()));
+    });
   }
 
   private SwitchState named(String name) {

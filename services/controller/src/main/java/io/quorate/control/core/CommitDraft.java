@@ -77,12 +77,11 @@ final class CommitDraft implements Edit {
   /** Restores the records, and returns what had become of each key. */
   Map<String, @Nullable String> finish() {
     Map<String, @Nullable String> changes = new LinkedHashMap<>();
-    byKey.forEach(
-        (key, ofKey) -> {
-          if (!Objects.equals(ofKey.getFirst().before(), records.get(key))) {
-            changes.put(key, records.get(key));
-          }
-        });
+    byKey.forEach((key, ofKey) -> {
+      if (!Objects.equals(ofKey.getFirst().before(), records.get(key))) {
+        changes.put(key, records.get(key));
+      }
+    });
     undoTo(0);
     return changes;
   }

@@ -67,13 +67,11 @@ public final class ControlCore {
     this.mirror = new Mirror(store, indexes, loop, new Follower());
     this.committer = new Committer(store, mirror, all, leases, loop);
     this.switches = new Switches(all, indexes, mirror.records(), leases, committer, loop);
-    store.reportTo(
-        line ->
-            loop.execute(
-                () -> {
-                  storeFailures++;
-                  loop.report(line);
-                }));
+    store.reportTo(line ->
+        loop.execute(() -> {
+          storeFailures++;
+          loop.report(line);
+        }));
     for (Upkeep work : Stages.apps(all, Upkeep.class)) {
       reviews.add(
           new UpkeepRunner(
@@ -201,11 +199,10 @@ public final class ControlCore {
   /** Gives the {@link #storeId}, which it draws if no controller has. */
   public CompletableFuture<Long> identifyStore() {
     long drawn = loop.random().nextLong(1L << 52);
-    return transact(
-        edit -> {
-          long id = Counter.read(edit, Counter.STORE);
-          return id != 0 ? id : Counter.raise(edit, Counter.STORE, drawn);
-        });
+    return transact(edit -> {
+      long id = Counter.read(edit, Counter.STORE);
+      return id != 0 ? id : Counter.raise(edit, Counter.STORE, drawn);
+    });
   }
 
   /** The store as this controller last saw it. Not for use within a transaction. */
@@ -237,10 +234,9 @@ public final class ControlCore {
    */
   public CompletableFuture<List<String>> awaitInstalled(Duration timeout) {
     return transact(edit -> Counter.raise(edit, Counter.WAIT, 0))
-        .thenCompose(
-            ticket ->
-                await(() -> behind(ticket).findAny().isEmpty(), timeout)
-                    .thenApply(_ -> behind(ticket).toList()));
+        .thenCompose(ticket ->
+            await(() -> behind(ticket).findAny().isEmpty(), timeout)
+                .thenApply(_ -> behind(ticket).toList()));
   }
 
   private Stream<String> behind(long ticket) {
@@ -248,12 +244,11 @@ public final class ControlCore {
         .map(json -> RecordSet.parse(SwitchRecord.class, json))
         .filter(known -> !known.lost())
         .map(SwitchRecord::name)
-        .filter(
-            each ->
-                records()
-                    .find(Ownership.class, Ownership.key(each))
-                    .filter(owner -> owner.synced() && owner.waited() >= ticket)
-                    .isEmpty());
+        .filter(each ->
+            records()
+                .find(Ownership.class, Ownership.key(each))
+                .filter(owner -> owner.synced() && owner.waited() >= ticket)
+                .isEmpty());
   }
 
   private CompletableFuture<Void> await(BooleanSupplier condition, Duration timeout) {
@@ -320,11 +315,10 @@ public final class ControlCore {
   public void disconnected(SwitchConnection connection) {
     switches
         .of(connection)
-        .ifPresent(
-            session -> {
-              loop.report("switch " + session.name() + " is disconnected");
-              switches.remove(session);
-              var _ = transact(this::keepUp);
-            });
+        .ifPresent(session -> {
+          loop.report("switch " + session.name() + " is disconnected");
+          switches.remove(session);
+          var _ = transact(this::keepUp);
+        });
   }
 }

@@ -136,24 +136,22 @@ final class ControllerLeases {
 
   /** Ends the leases that have run out, and marks the switches that nobody reaches. */
   void sweep(Edit edit) {
-    silentTicks.forEach(
-        (key, ticks) -> {
-          if (ticks >= LEASE_TICKS && ticks >= LEASE_TICKS + graceTicks(key, edit)) {
-            edit.remove(key);
-          }
-        });
+    silentTicks.forEach((key, ticks) -> {
+      if (ticks >= LEASE_TICKS && ticks >= LEASE_TICKS + graceTicks(key, edit)) {
+        edit.remove(key);
+      }
+    });
     for (String key : List.copyOf(edit.under(Ownership.PREFIX).keySet())) {
       if (!isAlive(edit.find(Ownership.class, key).orElseThrow(), edit)) {
         edit.remove(key);
       }
     }
-    ownerlessTicks.forEach(
-        (switchName, ticks) -> {
-          String key = SwitchRecord.key(switchName);
-          if (ticks >= LOST_TICKS && edit.get(Ownership.key(switchName)) == null) {
-            edit.find(SwitchRecord.class, key).ifPresent(known -> edit.put(key, known.asLost()));
-          }
-        });
+    ownerlessTicks.forEach((switchName, ticks) -> {
+      String key = SwitchRecord.key(switchName);
+      if (ticks >= LOST_TICKS && edit.get(Ownership.key(switchName)) == null) {
+        edit.find(SwitchRecord.class, key).ifPresent(known -> edit.put(key, known.asLost()));
+      }
+    });
   }
 
   /**
@@ -164,10 +162,8 @@ final class ControllerLeases {
     boolean isComputing =
         records.under(Ownership.PREFIX).values().stream()
             .map(json -> RecordSet.parse(Ownership.class, json))
-            .anyMatch(
-                owner ->
-                    !owner.synced()
-                        && ControllerRecord.key(owner.controller()).equals(controllerKey));
+            .anyMatch(owner ->
+                !owner.synced() && ControllerRecord.key(owner.controller()).equals(controllerKey));
     return isComputing ? records.under(PortRecord.PREFIX).size() / PORTS_PER_GRACE_TICK : 0;
   }
 

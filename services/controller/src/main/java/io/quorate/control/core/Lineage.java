@@ -71,12 +71,10 @@ final class Lineage {
   static boolean contradicts(ControlStore.Contents read, RecordSet known, long revision) {
     return read.revision() < revision
         || known.under(ControllerRecord.PREFIX).entrySet().stream()
-            .anyMatch(
-                each -> {
-                  String now = read.values().get(each.getKey());
-                  return !each.getValue().equals(now)
-                      && (read.revision() == revision
-                          || (now != null && revision(now) <= revision));
-                });
+            .anyMatch(each -> {
+              String now = read.values().get(each.getKey());
+              return !each.getValue().equals(now)
+                  && (read.revision() == revision || (now != null && revision(now) <= revision));
+            });
   }
 }

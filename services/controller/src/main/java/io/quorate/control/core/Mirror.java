@@ -248,9 +248,8 @@ final class Mirror {
                 () ->
                     checked(
                         found
-                            .filter(
-                                json ->
-                                    json.equals(known) || Lineage.revision(json) > knownRevision)
+                            .filter(json ->
+                                json.equals(known) || Lineage.revision(json) > knownRevision)
                             .isPresent())),
         reason ->
             retry(

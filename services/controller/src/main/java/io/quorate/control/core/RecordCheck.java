@@ -36,11 +36,10 @@ final class RecordCheck {
       return;
     }
     JsonRecords.fields(RecordSet.parse(type, json))
-        .forEach(
-            (field, value) -> {
-              if (value == null) {
-                throw new IllegalArgumentException("\"" + field + "\" is missing");
-              }
-            });
+        .forEach((field, value) -> {
+          if (value == null) {
+            throw new IllegalArgumentException("\"" + field + "\" is missing");
+          }
+        });
   }
 }

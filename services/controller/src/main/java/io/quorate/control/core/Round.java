@@ -108,13 +108,11 @@ final class Round {
   private boolean onlyRemoves(RecordSet records) {
     return keys().anyMatch(key -> commit.writes().get(key) == null)
         && keys()
-            .allMatch(
-                key -> {
-                  String next = commit.writes().get(key);
-                  String before = records.get(key);
-                  return next == null
-                      || (before != null && unstamped(before).equals(unstamped(next)));
-                });
+            .allMatch(key -> {
+              String next = commit.writes().get(key);
+              String before = records.get(key);
+              return next == null || (before != null && unstamped(before).equals(unstamped(next)));
+            });
   }
 
   private static AttributeMap unstamped(String json) {

@@ -94,15 +94,14 @@ final class SwitchReport {
     }
     unwritten.stream()
         .limit(RECORDS_MAX)
-        .forEach(
-            key -> {
-              InterfaceRecord known = interfaces.get(key);
-              if (known == null) {
-                edit.remove(key);
-              } else {
-                edit.put(key, known);
-              }
-            });
+        .forEach(key -> {
+          InterfaceRecord known = interfaces.get(key);
+          if (known == null) {
+            edit.remove(key);
+          } else {
+            edit.put(key, known);
+          }
+        });
     confirmed.entrySet().stream()
         .limit(RECORDS_MAX)
         .filter(each -> isNews(edit, each.getKey(), each.getValue()))

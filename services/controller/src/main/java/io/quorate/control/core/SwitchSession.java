@@ -266,12 +266,11 @@ final class SwitchSession implements TableSession.Owner {
     touchedPorts.clear();
     waitSent = waited;
     closedSent = closed;
-    tables.whenConfirmed(
-        () -> {
-          report.confirm(bindings, closed);
-          waitConfirmed = waited;
-          setSynced(true);
-        });
+    tables.whenConfirmed(() -> {
+      report.confirm(bindings, closed);
+      waitConfirmed = waited;
+      setSynced(true);
+    });
   }
 
   private void setSynced(boolean synced) {

@@ -176,18 +176,17 @@ final class Switches implements AppRunner.Effects {
   @Override
   public void write(List<Reaction.Write> writes) {
     PendingTransaction<Boolean> request =
-        PendingTransaction.linearizable(
-            edit -> {
-              for (Reaction.Write write : writes) {
-                String json = write.value();
-                if (json == null) {
-                  edit.remove(write.key());
-                } else {
-                  edit.put(write.key(), Objects.requireNonNullElse(JsonText.parse(json), json));
-                }
-              }
-              return true;
-            });
+        PendingTransaction.linearizable(edit -> {
+          for (Reaction.Write write : writes) {
+            String json = write.value();
+            if (json == null) {
+              edit.remove(write.key());
+            } else {
+              edit.put(write.key(), Objects.requireNonNullElse(JsonText.parse(json), json));
+            }
+          }
+          return true;
+        });
     parts
         .loop()
         .await(

@@ -80,11 +80,10 @@ public final class EtcdStore extends BlockingStore {
 
   @Override
   public CompletableFuture<Optional<String>> get(String key) {
-    return callBlocking(
-        () ->
-            etcd.range(layout.rangeOf(key)).getKvsList().stream()
-                .findFirst()
-                .map(found -> found.getValue().toStringUtf8()));
+    return callBlocking(() ->
+        etcd.range(layout.rangeOf(key)).getKvsList().stream()
+            .findFirst()
+            .map(found -> found.getValue().toStringUtf8()));
   }
 
   @Override

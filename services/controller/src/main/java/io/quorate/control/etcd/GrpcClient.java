@@ -119,24 +119,22 @@ final class GrpcClient implements AutoCloseable {
     new Http2StreamChannelBootstrap(used.channel)
         .handler(call)
         .open()
-        .addListener(
-            opened -> {
-              if (opened.getNow() instanceof Channel stream) {
-                ByteBuf message = Unpooled.buffer(PREFIX_BYTES + bytes.length);
-                message.writeByte(0).writeInt(bytes.length).writeBytes(bytes);
-                var _ = stream.write(new DefaultHttp2HeadersFrame(headers), stream.voidPromise());
-                var _ =
-                    stream.writeAndFlush(
-                        new DefaultHttp2DataFrame(message, isLast), stream.voidPromise());
-                var _ =
-                    call.closed.thenRun(
-                        () -> {
-                          var _ = stream.close();
-                        });
-              } else {
-                call.fail(failure(opened.cause()));
-              }
-            });
+        .addListener(opened -> {
+          if (opened.getNow() instanceof Channel stream) {
+            ByteBuf message = Unpooled.buffer(PREFIX_BYTES + bytes.length);
+            message.writeByte(0).writeInt(bytes.length).writeBytes(bytes);
+            var _ = stream.write(new DefaultHttp2HeadersFrame(headers), stream.voidPromise());
+            var _ =
+                stream.writeAndFlush(
+                    new DefaultHttp2DataFrame(message, isLast), stream.voidPromise());
+            var _ =
+                call.closed.thenRun(() -> {
+                  var _ = stream.close();
+                });
+          } else {
+            call.fail(failure(opened.cause()));
+          }
+        });
     return call;
   }
 
@@ -189,12 +187,11 @@ final class GrpcClient implements AutoCloseable {
                   })
               .connect(server);
       channel = connecting.channel();
-      connecting.addListener(
-          done -> {
-            if (!done.isSuccess()) {
-              end(done.cause());
-            }
-          });
+      connecting.addListener(done -> {
+        if (!done.isSuccess()) {
+          end(done.cause());
+        }
+      });
     }
 
     private void addHandlers(ChannelPipeline pipeline) {

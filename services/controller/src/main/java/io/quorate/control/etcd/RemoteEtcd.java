@@ -97,9 +97,8 @@ final class RemoteEtcd implements EtcdCalls {
   @Override
   public void compact(long revision) throws IOException {
     CompactionRequest request = CompactionRequest.newBuilder().setRevision(revision).build();
-    call(
-        member ->
-            member.call(EtcdEndpoint.Method.COMPACT, request, EmptyResponse.newBuilder(), TIMEOUT));
+    call(member ->
+        member.call(EtcdEndpoint.Method.COMPACT, request, EmptyResponse.newBuilder(), TIMEOUT));
   }
 
   @Override

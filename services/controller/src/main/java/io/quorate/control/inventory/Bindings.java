@@ -89,9 +89,8 @@ public final class Bindings implements ControlModule {
       String name = key.substring(SwitchRecord.PREFIX.length());
       edit.under(InterfaceRecord.prefix(name))
           .keySet()
-          .forEach(
-              each ->
-                  ports.addAll(askedFor(edit, each.substring(InterfaceRecord.PREFIX.length()))));
+          .forEach(each ->
+              ports.addAll(askedFor(edit, each.substring(InterfaceRecord.PREFIX.length()))));
     }
     ports.forEach(port -> bind(port, edit));
   }
@@ -164,12 +163,8 @@ public final class Bindings implements ControlModule {
     if (resolved(edit, face, name).isEmpty()) {
       String held =
           edit.ids(Binding.BY_INTERFACE, face).stream()
-              .filter(
-                  id ->
-                      edit.find(Binding.class, Binding.key(id))
-                          .orElseThrow()
-                          .ifaceId()
-                          .equals(name))
+              .filter(id ->
+                  edit.find(Binding.class, Binding.key(id)).orElseThrow().ifaceId().equals(name))
               .findFirst()
               .orElse(port);
       edit.put(ResolvedName.PREFIX + face, new ResolvedName(name, held));

@@ -195,13 +195,12 @@ final class FloatingIpResource {
         .filter(router -> RouterResource.externalNetwork(router).equals(network))
         .map(AttributeMap::id)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ApiException(
-                    404,
-                    "ExternalGatewayForFloatingIPNotFound",
-                    "no router connects subnet %s to the external network %s"
-                        .formatted(subnetId, network.get())));
+        .orElseThrow(() ->
+            new ApiException(
+                404,
+                "ExternalGatewayForFloatingIPNotFound",
+                "no router connects subnet %s to the external network %s"
+                    .formatted(subnetId, network.get())));
   }
 
   private static void delete(Edit edit, AttributeMap floating) {

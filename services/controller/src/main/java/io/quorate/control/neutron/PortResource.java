@@ -184,11 +184,10 @@ final class PortResource {
         && records
             .find(Ownership.class, Ownership.key(switchName))
             .map(Ownership::synced)
-            .orElseGet(
-                () ->
-                    watch.guarded()
-                        && watch.witnesses().stream()
-                            .anyMatch(each -> records.get(Ownership.key(each)) != null));
+            .orElseGet(() ->
+                watch.guarded()
+                    && watch.witnesses().stream()
+                        .anyMatch(each -> records.get(Ownership.key(each)) != null));
   }
 
   private static @Nullable String switchOf(RecordSet records, AttributeMap port) {

@@ -177,12 +177,11 @@ final class RouterInterfaces {
     return candidates
         .filter(port -> port.text(OWNER).equals(INTERFACE) && port.text(DEVICE).equals(router.id()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ApiException(
-                    404,
-                    byPort ? "RouterInterfaceNotFound" : "RouterInterfaceNotFoundForSubnet",
-                    "the router has no interface " + (byPort ? "" : "in subnet ") + id));
+        .orElseThrow(() ->
+            new ApiException(
+                404,
+                byPort ? "RouterInterfaceNotFound" : "RouterInterfaceNotFoundForSubnet",
+                "the router has no interface " + (byPort ? "" : "in subnet ") + id));
   }
 
   private static String subnetOf(AttributeMap port) {

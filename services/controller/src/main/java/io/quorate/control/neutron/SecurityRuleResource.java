@@ -73,14 +73,13 @@ final class SecurityRuleResource {
 
   /** As in Neutron, what is no id is the id of no group. */
   private static final ValueType REMOTE_TYPE =
-      ID.after(
-          given -> {
-            try {
-              return ID.check(given);
-            } catch (IllegalArgumentException e) {
-              throw given instanceof String text ? SecurityGroupResource.TYPE.notFound(text) : e;
-            }
-          });
+      ID.after(given -> {
+        try {
+          return ID.check(given);
+        } catch (IllegalArgumentException e) {
+          throw given instanceof String text ? SecurityGroupResource.TYPE.notFound(text) : e;
+        }
+      });
 
   static final ResourceType TYPE =
       ResourceType.of(
@@ -100,9 +99,8 @@ final class SecurityRuleResource {
                   .indexed(),
               constant("remote_address_group_id", null))
           .forMembers(100)
-          .onMemberWrite(
-              asked ->
-                  asked.text(REMOTE).ifPresent(id -> asked.get(SecurityGroupResource.TYPE, id)))
+          .onMemberWrite(asked ->
+              asked.text(REMOTE).ifPresent(id -> asked.get(SecurityGroupResource.TYPE, id)))
           .onProjectList(SecurityGroupResource::defaultOf)
           .onWrite(SecurityRuleResource::write)
           .onDelete(SecurityRuleResource::touchGroup);
@@ -164,11 +162,10 @@ final class SecurityRuleResource {
       return ofIpv6;
     }
     return Ipv4.protocolNumber(name)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the protocol %s is unknown; give a name like tcp, or a number from 0 to 255"
-                        .formatted(Printable.quoted(name))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the protocol %s is unknown; give a name like tcp, or a number from 0 to 255"
+                    .formatted(Printable.quoted(name))));
   }
 
   private static String meaning(Map<?, ?> stored) {

@@ -60,12 +60,11 @@ final class BridgeSide implements SwitchListener {
       BridgeSide side = new BridgeSide(bridge, loop);
       bridge.listen(side);
       List<SwitchPort> read = bridge.ports();
-      loop.execute(
-          () -> {
-            // An event may be newer than the list; if it is older, another one follows.
-            read.forEach(each -> side.ports.putIfAbsent(each.number(), Optional.of(each)));
-            pairs.add(side);
-          });
+      loop.execute(() -> {
+        // An event may be newer than the list; if it is older, another one follows.
+        read.forEach(each -> side.ports.putIfAbsent(each.number(), Optional.of(each)));
+        pairs.add(side);
+      });
       return side.ended;
     } catch (OpenFlowException e) {
       bridge.close();
@@ -83,37 +82,34 @@ final class BridgeSide implements SwitchListener {
 
   @Override
   public void portChanged(PortChange change, SwitchPort port) {
-    loop.execute(
-        () -> {
-          ports.put(port.number(), Optional.of(port).filter(_ -> change != PortChange.DELETED));
-          if (joined != null) {
-            joined.portChanged(port.number());
-          }
-        });
+    loop.execute(() -> {
+      ports.put(port.number(), Optional.of(port).filter(_ -> change != PortChange.DELETED));
+      if (joined != null) {
+        joined.portChanged(port.number());
+      }
+    });
   }
 
   @Override
   public void packetIn(PacketIn packet) {
     if (packets.tryAcquire()) {
-      loop.execute(
-          () -> {
-            packets.release();
-            if (joined != null) {
-              joined.packetIn(packet);
-            }
-          });
+      loop.execute(() -> {
+        packets.release();
+        if (joined != null) {
+          joined.packetIn(packet);
+        }
+      });
     }
   }
 
   @Override
   public void flowRemoved(FlowRemoved removed) {
     if (tables.isFirstLoss(removed)) {
-      loop.execute(
-          () -> {
-            if (joined != null) {
-              joined.flowLost();
-            }
-          });
+      loop.execute(() -> {
+        if (joined != null) {
+          joined.flowLost();
+        }
+      });
     }
   }
 

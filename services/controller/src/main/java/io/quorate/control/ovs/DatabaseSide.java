@@ -64,24 +64,22 @@ final class DatabaseSide implements DatabaseWatcher {
     View view = database.view();
     SwitchIdentity now = SwitchIdentity.of(view);
     String claimed = StoreClaims.of(view, now.bridge());
-    loop.execute(
-        () -> {
-          if (!now.equals(identity) && joined != null) {
-            joined.close();
-          }
-          identity = now;
-          store = claimed;
-          pairs.match();
-        });
+    loop.execute(() -> {
+      if (!now.equals(identity) && joined != null) {
+        joined.close();
+      }
+      identity = now;
+      store = claimed;
+      pairs.match();
+    });
   }
 
   @Override
   public void interfacesChanged(List<OvsdbInterface> removed, List<OvsdbInterface> changed) {
-    loop.execute(
-        () -> {
-          removed.forEach(each -> put(each.name(), null));
-          changed.forEach(each -> put(each.name(), each));
-        });
+    loop.execute(() -> {
+      removed.forEach(each -> put(each.name(), null));
+      changed.forEach(each -> put(each.name(), each));
+    });
   }
 
   private void put(String name, @Nullable OvsdbInterface now) {

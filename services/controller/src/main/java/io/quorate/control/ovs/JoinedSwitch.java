@@ -126,13 +126,12 @@ final class JoinedSwitch implements SwitchConnection {
   @Override
   public CompletableFuture<Void> watch(List<String> addresses) {
     long granted = masterGeneration;
-    return bridge.tables.inTurn(
-        () ->
-            BfdPorts.keep(
-                database.database,
-                identity,
-                addresses,
-                () -> bridge.bridge.generation().orElse(0) == granted));
+    return bridge.tables.inTurn(() ->
+        BfdPorts.keep(
+            database.database,
+            identity,
+            addresses,
+            () -> bridge.bridge.generation().orElse(0) == granted));
   }
 
   @Override

@@ -83,16 +83,14 @@ final class StoreClaims {
     database.isClaiming = true;
     loop.await(
         core.identifyStore()
-            .thenCompose(
-                id ->
-                    bridge.tables.inTurn(
-                        () -> {
-                          if (mustBeEmpty && !bridge.bridge.readFlows().isEmpty()) {
-                            bridge.hasUnknownFlows = true;
-                          } else {
-                            database.database.claimBridge(name, KEY, ANY, Long.toString(id));
-                          }
-                        })),
+            .thenCompose(id ->
+                bridge.tables.inTurn(() -> {
+                  if (mustBeEmpty && !bridge.bridge.readFlows().isEmpty()) {
+                    bridge.hasUnknownFlows = true;
+                  } else {
+                    database.database.claimBridge(name, KEY, ANY, Long.toString(id));
+                  }
+                })),
         _ -> database.isClaiming = false,
         _ -> database.isClaiming = false);
   }

@@ -97,10 +97,9 @@ public final class SwitchDriver implements AutoCloseable {
               openFlow,
               settings(openFlow),
               bridge ->
-                  Thread.startVirtualThread(
-                      () -> {
-                        var _ = BridgeSide.follow(bridge, pairs, loop);
-                      }));
+                  Thread.startVirtualThread(() -> {
+                    var _ = BridgeSide.follow(bridge, pairs, loop);
+                  }));
       bridges.onRefusal(line -> complain("OpenFlow: " + line));
       databases =
           OvsdbListener.listen(
@@ -121,17 +120,16 @@ public final class SwitchDriver implements AutoCloseable {
 
   private void repeat(Duration pause, Task task) {
     threads.add(
-        Thread.startVirtualThread(
-            () -> {
-              try {
-                while (true) {
-                  task.run();
-                  Thread.sleep(pause);
-                }
-              } catch (InterruptedException _) {
-                // The driver is closed.
-              }
-            }));
+        Thread.startVirtualThread(() -> {
+          try {
+            while (true) {
+              task.run();
+              Thread.sleep(pause);
+            }
+          } catch (InterruptedException _) {
+            // The driver is closed.
+          }
+        }));
   }
 
   private void tick() {
@@ -180,23 +178,20 @@ public final class SwitchDriver implements AutoCloseable {
         .filter(port -> port <= 0xffff)
         .map(port -> new InetSocketAddress(((InetSocketAddress) address).getAddress(), port))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new OvsdbException(
-                    "its bridge does not listen; run quorate control join --listen there"));
+        .orElseThrow(() ->
+            new OvsdbException(
+                "its bridge does not listen; run quorate control join --listen there"));
   }
 
   /** Reports a line at most once a minute, since a switch retries every second. */
   private void complain(String line) {
-    loop.execute(
-        () -> {
-          long nowNs = loop.nowNs();
-          complaintsNs.values().removeIf(thenNs -> nowNs - thenNs > COMPLAINT_INTERVAL.toNanos());
-          if (complaintsNs.size() < COMPLAINTS_MAX
-              && complaintsNs.putIfAbsent(line, nowNs) == null) {
-            loop.report(line);
-          }
-        });
+    loop.execute(() -> {
+      long nowNs = loop.nowNs();
+      complaintsNs.values().removeIf(thenNs -> nowNs - thenNs > COMPLAINT_INTERVAL.toNanos());
+      if (complaintsNs.size() < COMPLAINTS_MAX && complaintsNs.putIfAbsent(line, nowNs) == null) {
+        loop.report(line);
+      }
+    });
   }
 
   /** Closes all connections. The switches keep their flows. */

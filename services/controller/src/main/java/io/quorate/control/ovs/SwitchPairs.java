@@ -120,11 +120,10 @@ final class SwitchPairs {
       }
     }
     return namesake(database)
-        .map(
-            other ->
-                ("two switches are named %s: %s is in use, and %s at %s is ignored; join it again"
-                        + " with another --name")
-                    .formatted(identity.name(), other, identity.datapathId(), database.host));
+        .map(other ->
+            ("two switches are named %s: %s is in use, and %s at %s is ignored; join it again"
+                    + " with another --name")
+                .formatted(identity.name(), other, identity.datapathId(), database.host));
   }
 
   /** The switch that has this one's name: one connected here, or the one that the store knows. */

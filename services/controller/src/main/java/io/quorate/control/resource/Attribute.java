@@ -95,13 +95,12 @@ public final class Attribute {
     String json = JsonText.write(value);
     ValueType only =
         ValueType.described(AttributeMap.of("const", value))
-            .after(
-                given -> {
-                  if (!Objects.equals(given, value)) {
-                    throw new IllegalArgumentException("only " + json + " is supported");
-                  }
-                  return given;
-                });
+            .after(given -> {
+              if (!Objects.equals(given, value)) {
+                throw new IllegalArgumentException("only " + json + " is supported");
+              }
+              return given;
+            });
     return chosen(name, only, "Only " + json + " is supported.")
         .computedBy((_, _) -> value)
         .editable();
@@ -287,18 +286,17 @@ public final class Attribute {
   /** Checks and normalizes the values that a client has sent. */
   static AttributeMap checked(List<Attribute> attributes, Map<?, ?> request) {
     AttributeMap values = new AttributeMap();
-    request.forEach(
-        (key, value) -> {
-          Attribute attribute = named(attributes, key.toString());
-          if (!attribute.isWritable()) {
-            throw new IllegalArgumentException(attribute.name + " is read-only");
-          }
-          try {
-            values.put(attribute.name, attribute.type.check(value));
-          } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("invalid " + key + ": " + e.getMessage(), e);
-          }
-        });
+    request.forEach((key, value) -> {
+      Attribute attribute = named(attributes, key.toString());
+      if (!attribute.isWritable()) {
+        throw new IllegalArgumentException(attribute.name + " is read-only");
+      }
+      try {
+        values.put(attribute.name, attribute.type.check(value));
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException("invalid " + key + ": " + e.getMessage(), e);
+      }
+    });
     return values;
   }
 

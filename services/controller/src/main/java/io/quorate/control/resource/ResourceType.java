@@ -140,12 +140,11 @@ public final class ResourceType {
     }
     ResourceType copy = copy();
     copy.onMemberAction =
-        onMemberAction.andThen(
-            (asked, request) -> {
-              if (asked.equals(action)) {
-                hook.accept(request);
-              }
-            });
+        onMemberAction.andThen((asked, request) -> {
+          if (asked.equals(action)) {
+            hook.accept(request);
+          }
+        });
     return copy;
   }
 

@@ -198,11 +198,10 @@ public final class ControlConfig {
             next -> next.keystone = log -> new Keystone(url, tls, InstantSource.system(), log));
       }
       case "switches" ->
-          with(
-              next -> {
-                next.switches = DriverConfig.read(value);
-                next.switchesSource = value;
-              });
+          with(next -> {
+            next.switches = DriverConfig.read(value);
+            next.switchesSource = value;
+          });
       default -> this;
     };
   }
@@ -217,11 +216,10 @@ public final class ControlConfig {
 
   /** Where the API and the page are served; beyond loopback only with TLS and tokens. */
   public ControlConfig withListen(Address address) {
-    return with(
-        next -> {
-          next.listen = address;
-          next.listenSource = null;
-        });
+    return with(next -> {
+      next.listen = address;
+      next.listenSource = null;
+    });
   }
 
   /** PEM files for the API. */
@@ -260,10 +258,8 @@ public final class ControlConfig {
 
   /** PEM files for all TCP connections to switches; {@code trust} signs their certificates. */
   public ControlConfig withSwitchTls(Path certificate, Path key, Path trust) {
-    return with(
-        next ->
-            next.switches =
-                next.switches.secured(new DriverConfig.PemPaths(certificate, key, trust)));
+    return with(next ->
+        next.switches = next.switches.secured(new DriverConfig.PemPaths(certificate, key, trust)));
   }
 
   /** Adds a module after those so far. */

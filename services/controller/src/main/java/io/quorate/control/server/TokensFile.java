@@ -66,9 +66,8 @@ final class TokensFile {
     return Arrays.stream(Caller.Role.values())
         .filter(role -> role.name().equalsIgnoreCase(word))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the role, which is the third word, must be admin, member or reader"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the role, which is the third word, must be admin, member or reader"));
   }
 }

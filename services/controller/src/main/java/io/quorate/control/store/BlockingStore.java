@@ -62,14 +62,13 @@ public abstract class BlockingStore implements ControlStore {
 
   private <T> Future<?> start(Callable<T> blocking, CompletableFuture<T> result) {
     try {
-      return threads.submit(
-          () -> {
-            try {
-              result.complete(blocking.call());
-            } catch (Exception e) {
-              result.completeExceptionally(e);
-            }
-          });
+      return threads.submit(() -> {
+        try {
+          result.complete(blocking.call());
+        } catch (Exception e) {
+          result.completeExceptionally(e);
+        }
+      });
     } catch (RejectedExecutionException _) {
       result.completeExceptionally(new IllegalStateException("the store is closed"));
       return result;

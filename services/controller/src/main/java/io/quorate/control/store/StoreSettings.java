@@ -31,16 +31,15 @@ public final class StoreSettings {
     files.allowKeys(List.of("trust", "certificate", "key"));
     Function<String, @Nullable Path> file =
         key -> files.find(key).map(ConfigValue::path).orElse(null);
-    return files.check(
-        () -> {
-          try {
-            return new EtcdGateway.Tls(
-                    file.apply("trust"), file.apply("certificate"), file.apply("key"))
-                .load();
-          } catch (SSLException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-          }
-        });
+    return files.check(() -> {
+      try {
+        return new EtcdGateway.Tls(
+                file.apply("trust"), file.apply("certificate"), file.apply("key"))
+            .load();
+      } catch (SSLException e) {
+        throw new IllegalArgumentException(e.getMessage(), e);
+      }
+    });
   }
 
   /** The one line of a file. */

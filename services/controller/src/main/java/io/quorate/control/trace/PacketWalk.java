@@ -107,15 +107,14 @@ final class PacketWalk {
       return Optional.of(new LogicalPath.Exit("controller", null, reason, packet));
     }
     return interfaceAt(switchName, sent.port())
-        .map(
-            by -> {
-              if (by.tunnel()) {
-                return new LogicalPath.Exit("tunnel", by.name(), tunnel(switchName, sent), packet);
-              }
-              return by.ifaceId().isEmpty()
-                  ? new LogicalPath.Exit("physical", by.name(), broadcast(by, sent.frame()), packet)
-                  : new LogicalPath.Exit("port", by.name(), deliver(by), packet);
-            });
+        .map(by -> {
+          if (by.tunnel()) {
+            return new LogicalPath.Exit("tunnel", by.name(), tunnel(switchName, sent), packet);
+          }
+          return by.ifaceId().isEmpty()
+              ? new LogicalPath.Exit("physical", by.name(), broadcast(by, sent.frame()), packet)
+              : new LogicalPath.Exit("port", by.name(), deliver(by), packet);
+        });
   }
 
   /** Returns the port's id. */
@@ -164,11 +163,10 @@ final class PacketWalk {
     endings.add("sent into physical network " + network + " by " + from.switchName());
     all(SwitchRecord.class, SwitchRecord.PREFIX)
         .filter(each -> !each.name().equals(from.switchName()))
-        .flatMap(
-            each ->
-                all(PhysicalPort.class, "physical_ports/")
-                    .filter(port -> port.network().equals(network) && isOn(port, each.name()))
-                    .map(port -> InterfaceRecord.key(each.name(), port.interfaceName())))
+        .flatMap(each ->
+            all(PhysicalPort.class, "physical_ports/")
+                .filter(port -> port.network().equals(network) && isOn(port, each.name()))
+                .map(port -> InterfaceRecord.key(each.name(), port.interfaceName())))
         .distinct()
         .flatMap(key -> records.find(InterfaceRecord.class, key).stream())
         .forEach(

@@ -118,17 +118,16 @@ public final class Keystone implements AutoCloseable {
     }
     CompletableFuture<Validation> result = new CompletableFuture<>();
     asked.put(key, result);
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            Validation found = ask(token);
-            finish(key, found);
-            result.complete(found);
-          } catch (RuntimeException e) {
-            finish(key, null);
-            result.completeExceptionally(e);
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        Validation found = ask(token);
+        finish(key, found);
+        result.complete(found);
+      } catch (RuntimeException e) {
+        finish(key, null);
+        result.completeExceptionally(e);
+      }
+    });
     return result;
   }
 
@@ -201,15 +200,12 @@ public final class Keystone implements AutoCloseable {
         .filter(role -> roles.contains(role.name()))
         .findFirst()
         .map(role -> new Caller(token.object("project").text("id"), role))
-        .orElseThrow(
-            () ->
-                new ApiException(
-                    403,
-                    "HTTPForbidden",
-                    "the token needs the role admin, member or reader"
-                        + (roles.contains("SERVICE")
-                            ? "; the role service is not supported"
-                            : "")));
+        .orElseThrow(() ->
+            new ApiException(
+                403,
+                "HTTPForbidden",
+                "the token needs the role admin, member or reader"
+                    + (roles.contains("SERVICE") ? "; the role service is not supported" : "")));
   }
 
   private ApiException unavailable(String reason) {

@@ -36,23 +36,23 @@ final class ListingTest {
       delimiter = '|',
       textBlock =
           """
-      name=a&name=b | ab
-      name=a&name=b&mtu=900 | a
-      name=c+d%2F%25 | c
-      name=c | ''
-      router%3Aexternal=True | b
-      router:external=false&description= | ae
-      provider:physical_network= | abc
-      provider:physical_network=wire | e
-      provider:network_type=gre | ''
-      id=blue | ''
-      mtu=1 | ''
-      status=ACTIVE&tenant_id=default&is_default=False | abce
-      tags=x,y | a
-      tags-any=y,x | ab
-      not-tags=x,y | bce
-      not-tags-any=x,y | ce
-      """)
+          name=a&name=b | ab
+          name=a&name=b&mtu=900 | a
+          name=c+d%2F%25 | c
+          name=c | ''
+          router%3Aexternal=True | b
+          router:external=false&description= | ae
+          provider:physical_network= | abc
+          provider:physical_network=wire | e
+          provider:network_type=gre | ''
+          id=blue | ''
+          mtu=1 | ''
+          status=ACTIVE&tenant_id=default&is_default=False | abce
+          tags=x,y | a
+          tags-any=y,x | ab
+          not-tags=x,y | bce
+          not-tags-any=x,y | ce
+          """)
   void filtersSelect(String query, String expected) {
     networks();
 

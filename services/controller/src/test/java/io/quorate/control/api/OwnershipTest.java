@@ -38,13 +38,12 @@ final class OwnershipTest {
     assertThat(api.list("port", "")).isEmpty();
     assertThat(api.as(GREEN).list("port", ""))
         .hasSize(2)
-        .allSatisfy(
-            port -> {
-              assertThat(port).containsEntry("project_id", "").containsEntry("tenant_id", "");
-              api.put("port", port, "'admin_state_up':false").is(403);
-              api.call("PUT", path("port", port) + "/tags/a", "").is(403);
-              api.delete("port", port).isError(409, "ServicePortInUse");
-            });
+        .allSatisfy(port -> {
+          assertThat(port).containsEntry("project_id", "").containsEntry("tenant_id", "");
+          api.put("port", port, "'admin_state_up':false").is(403);
+          api.call("PUT", path("port", port) + "/tags/a", "").is(403);
+          api.delete("port", port).isError(409, "ServicePortInUse");
+        });
     assertThat(api.as(OPS).list("port", "project_id=")).hasSize(2);
   }
 

@@ -77,26 +77,25 @@ final class PolicyTest {
 
   @Test
   void anotherProjectsResourcesDoNotExistForAMember() {
-    blue.forEach(
-        (type, theirs) -> {
-          String at = path(type, theirs);
-          String missing = api.get(path(type) + "/" + UNKNOWN).body();
-          assertThat(
-                  List.of(
-                      api.get(at),
-                      api.get(at + "/tags"),
-                      api.get(path(type) + "?sort_key=id&sort_dir=asc&marker=" + theirs.id()),
-                      api.call("PUT", at + "/tags/a", ""),
-                      api.put(type, theirs, "'description':'mine'"),
-                      api.finish(api.start("DELETE", at, "", "revision_number=99")),
-                      api.delete(type, theirs)))
-              .containsOnly(new ApiAnswer(404, missing.replace(UNKNOWN, theirs.id())));
-          assertThat(api.list(type, "id=" + theirs.id())).isEmpty();
-          assertThat(api.list(type, "project_id=blue")).isEmpty();
-          assertThat(api.list(type, "").stream().map(AttributeMap::id))
-              .contains(of(red, type).id())
-              .doesNotContain(theirs.id());
-        });
+    blue.forEach((type, theirs) -> {
+      String at = path(type, theirs);
+      String missing = api.get(path(type) + "/" + UNKNOWN).body();
+      assertThat(
+              List.of(
+                  api.get(at),
+                  api.get(at + "/tags"),
+                  api.get(path(type) + "?sort_key=id&sort_dir=asc&marker=" + theirs.id()),
+                  api.call("PUT", at + "/tags/a", ""),
+                  api.put(type, theirs, "'description':'mine'"),
+                  api.finish(api.start("DELETE", at, "", "revision_number=99")),
+                  api.delete(type, theirs)))
+          .containsOnly(new ApiAnswer(404, missing.replace(UNKNOWN, theirs.id())));
+      assertThat(api.list(type, "id=" + theirs.id())).isEmpty();
+      assertThat(api.list(type, "project_id=blue")).isEmpty();
+      assertThat(api.list(type, "").stream().map(AttributeMap::id))
+          .contains(of(red, type).id())
+          .doesNotContain(theirs.id());
+    });
   }
 
   @Test
@@ -200,31 +199,29 @@ final class PolicyTest {
     String routes =
         api.act(of(red, "router"), "add_extraroutes", "{'router':{'routes':[]}}").body();
     assertThat(routes).contains("routes").doesNotContain("quorate:");
-    red.forEach(
-        (type, own) ->
-            assertThat(
-                    List.of(own, api.show(type, own), api.update(type, own, ""), api.list(type, ""))
-                        .toString())
-                .doesNotContain("provider:", "quorate:", "binding:host_id", "binding:vif"));
+    red.forEach((type, own) ->
+        assertThat(
+                List.of(own, api.show(type, own), api.update(type, own, ""), api.list(type, ""))
+                    .toString())
+            .doesNotContain("provider:", "quorate:", "binding:host_id", "binding:vif"));
   }
 
   @Test
   void aReaderChangesNothing() {
     api.as(new Caller("red", Caller.Role.READER));
 
-    red.forEach(
-        (type, own) -> {
-          api.show(type, own);
-          api.put(type, own, "").is(403);
-          api.delete(type, own).is(403);
-          api.post(type, "").is(403);
-          api.call("PUT", path(type, own) + "/tags/a", "").is(403);
-          api.call("PUT", path(type, own) + "/tags", "{'tags':['a']}").is(403);
-          api.call("DELETE", path(type, own) + "/tags/a", "").is(403);
-          api.call("DELETE", path(type, own) + "/tags", "").is(403);
-          assertThat(api.call("POST", path(type, own) + "/tags", "{'tags':['a']}").status())
-              .isIn(403, 405);
-        });
+    red.forEach((type, own) -> {
+      api.show(type, own);
+      api.put(type, own, "").is(403);
+      api.delete(type, own).is(403);
+      api.post(type, "").is(403);
+      api.call("PUT", path(type, own) + "/tags/a", "").is(403);
+      api.call("PUT", path(type, own) + "/tags", "{'tags':['a']}").is(403);
+      api.call("DELETE", path(type, own) + "/tags/a", "").is(403);
+      api.call("DELETE", path(type, own) + "/tags", "").is(403);
+      assertThat(api.call("POST", path(type, own) + "/tags", "{'tags':['a']}").status())
+          .isIn(403, 405);
+    });
   }
 
   @Test
@@ -362,10 +359,9 @@ final class PolicyTest {
             .id();
     ResourceType ports = NeutronModule.PORTS;
     return api.finish(
-        api.core.transact(
-            edit -> {
-              change.accept(edit);
-              return ports.show(edit, ports.get(edit, port)).text("status");
-            }));
+        api.core.transact(edit -> {
+          change.accept(edit);
+          return ports.show(edit, ports.get(edit, port)).text("status");
+        }));
   }
 }

@@ -136,12 +136,11 @@ final class StoredRecordsTest {
 
     assertThat(api.list("port", "network_id=" + named("network", "public").id()))
         .hasSize(2)
-        .allSatisfy(
-            port -> {
-              assertThat(stored.get("ports/" + port.id())).contains("\"project_id\":\"default\"");
-              assertThat(port).containsEntry("project_id", "");
-              api.put("port", port, "'admin_state_up':false").is(403);
-            });
+        .allSatisfy(port -> {
+          assertThat(stored.get("ports/" + port.id())).contains("\"project_id\":\"default\"");
+          assertThat(port).containsEntry("project_id", "");
+          api.put("port", port, "'admin_state_up':false").is(403);
+        });
     assertThat(api.get("quotas/default/details").is(200).object("quota").object("port"))
         .containsEntry("used", 5L);
   }

@@ -73,23 +73,23 @@ final class WebApiTest {
       quoteCharacter = '`',
       textBlock =
           """
-      GET | networks/blue | `` | 404 | NetworkNotFound
-      GET | networks/a%2Fb/tags | `` | 404 | NetworkNotFound
-      GET | security-group-rules/x | `` | 404 | SecurityGroupRuleNotFound
-      GET | trunks | `` | 404 | HTTPNotFound
-      GET | extensions/qos | `` | 404 | HTTPNotFound
-      PATCH | networks | `` | 405 | HTTPMethodNotAllowed
-      POST | networks | `` | 400 | MalformedRequestBody
-      POST | networks | [] | 400 | MalformedRequestBody
-      POST | networks | {'network':{'name':'a','name':'b'}} | 400 | MalformedRequestBody
-      POST | networks | {'network':{'mtu':99999999999999999999}} | 400 | MalformedRequestBody
-      POST | networks | {'name':'a'} | 400 | HTTPBadRequest
-      POST | networks | {'networks':[]} | 400 | HTTPBadRequest
-      POST | networks | {'networks':[null]} | 400 | HTTPBadRequest
-      POST | networks | {'network':{},'networks':[{}]} | 400 | HTTPBadRequest
-      POST | networks | {'network':{'name':'\\ud800'}} | 400 | HTTPBadRequest
-      POST | networks?name=a | {'network':{}} | 400 | HTTPBadRequest
-      """)
+          GET | networks/blue | `` | 404 | NetworkNotFound
+          GET | networks/a%2Fb/tags | `` | 404 | NetworkNotFound
+          GET | security-group-rules/x | `` | 404 | SecurityGroupRuleNotFound
+          GET | trunks | `` | 404 | HTTPNotFound
+          GET | extensions/qos | `` | 404 | HTTPNotFound
+          PATCH | networks | `` | 405 | HTTPMethodNotAllowed
+          POST | networks | `` | 400 | MalformedRequestBody
+          POST | networks | [] | 400 | MalformedRequestBody
+          POST | networks | {'network':{'name':'a','name':'b'}} | 400 | MalformedRequestBody
+          POST | networks | {'network':{'mtu':99999999999999999999}} | 400 | MalformedRequestBody
+          POST | networks | {'name':'a'} | 400 | HTTPBadRequest
+          POST | networks | {'networks':[]} | 400 | HTTPBadRequest
+          POST | networks | {'networks':[null]} | 400 | HTTPBadRequest
+          POST | networks | {'network':{},'networks':[{}]} | 400 | HTTPBadRequest
+          POST | networks | {'network':{'name':'\\ud800'}} | 400 | HTTPBadRequest
+          POST | networks?name=a | {'network':{}} | 400 | HTTPBadRequest
+          """)
   void aWrongRequestGetsNeutronsError(
       String method, String path, String body, int status, String type) {
     api.call(method, path, body).isError(status, type);
@@ -183,11 +183,10 @@ final class WebApiTest {
     ControlModule failing =
         module(
             ResourceType.of("policy")
-                .onWrite(
-                    (edit, _) -> {
-                      edit.put("policies/half", Map.of());
-                      throw new IllegalStateException("a bug");
-                    }));
+                .onWrite((edit, _) -> {
+                  edit.put("policies/half", Map.of());
+                  throw new IllegalStateException("a bug");
+                }));
     ApiFixture other = new ApiFixture(failing);
 
     ApiResponse answer =
@@ -228,10 +227,9 @@ final class WebApiTest {
     api.loop.isStoreDown = true;
 
     assertThat(api.get("/metrics").body().lines())
-        .allMatch(
-            line ->
-                line.matches(
-                    "# HELP \\w+ .+|# TYPE \\w+ (gauge|counter)|\\w+(\\{\\w+=\"\\w+\"})? \\d+"))
+        .allMatch(line ->
+            line.matches(
+                "# HELP \\w+ .+|# TYPE \\w+ (gauge|counter)|\\w+(\\{\\w+=\"\\w+\"})? \\d+"))
         .contains(
             "# TYPE quorate_control_answers_total counter",
             "quorate_control_answers_total{code=\"404\"} 1",

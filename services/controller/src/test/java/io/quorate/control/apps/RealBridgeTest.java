@@ -99,9 +99,8 @@ final class RealBridgeTest {
             GatewayTest.class,
             SecurityGroupsTest.class)
         .flatMap(type -> Stream.of(type.getDeclaredMethods()))
-        .filter(
-            method ->
-                method.isAnnotationPresent(Test.class) && !method.isAnnotationPresent(Tag.class))
+        .filter(method ->
+            method.isAnnotationPresent(Test.class) && !method.isAnnotationPresent(Tag.class))
         .sorted(Comparator.comparing(Method::getName))
         .toList();
   }
@@ -121,10 +120,8 @@ final class RealBridgeTest {
     // Cached datapath flows would follow a change only after a while.
     command.append(" -- set Open_vSwitch . other_config:flow-limit=0");
     ports()
-        .forEach(
-            n ->
-                command.append(
-                    " -- set interface br-int-%d options:tx_pcap=%d.pcap".formatted(n, n)));
+        .forEach(n ->
+            command.append(" -- set interface br-int-%d options:tx_pcap=%d.pcap".formatted(n, n)));
     ovs.tool(command.toString().split(" ", -1));
     ovs.tool("ovs-ofctl", "add-flow", "br-phy", "in_port=LOCAL,actions=output:" + Wires.TUNNEL);
     ovs.control("netdev-dummy/ip4addr", "br-phy", wires.box(name).address + "/24");

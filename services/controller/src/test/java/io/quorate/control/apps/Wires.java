@@ -103,14 +103,12 @@ final class Wires {
 
     void receive(byte[] frame, int port, TunnelKey tunnel, int table) {
       if (!dead) {
-        steps.add(
-            () -> {
-              outs.clear();
-              pipeline.process(frame, port, tunnel, table, nowNs);
-              Optional.ofNullable(tap)
-                  .ifPresent(it -> it.processed(frame, port, tunnel, table, outs));
-              outs.forEach(out -> carry(this, out));
-            });
+        steps.add(() -> {
+          outs.clear();
+          pipeline.process(frame, port, tunnel, table, nowNs);
+          Optional.ofNullable(tap).ifPresent(it -> it.processed(frame, port, tunnel, table, outs));
+          outs.forEach(out -> carry(this, out));
+        });
       }
     }
 

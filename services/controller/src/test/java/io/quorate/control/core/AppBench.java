@@ -156,11 +156,10 @@ public final class AppBench {
   /** Changes the records; the apps see that at the next {@link #refresh}. */
   public void commit(Consumer<Edit> transaction) {
     new CommitDraft(records, modules, new Loop())
-        .run(
-            edit -> {
-              transaction.accept(edit);
-              return edit;
-            });
+        .run(edit -> {
+          transaction.accept(edit);
+          return edit;
+        });
   }
 
   public void refresh() {

@@ -76,12 +76,11 @@ final class CommitterTest {
   void anExceptionUndoesOnlyItsOwnTransaction() {
     var before = one.put("ports/a", "name", "x");
     var failing =
-        one.core.transact(
-            edit -> {
-              edit.put("ports/a", Map.of("name", "y"));
-              edit.put("ports/b", Map.of("name", "x"));
-              throw new IllegalStateException("no");
-            });
+        one.core.transact(edit -> {
+          edit.put("ports/a", Map.of("name", "y"));
+          edit.put("ports/b", Map.of("name", "x"));
+          throw new IllegalStateException("no");
+        });
     var after = one.core.transact(edit -> edit.ids(Index.of("ports", "name"), "x"));
     rig.settle();
 
@@ -94,11 +93,10 @@ final class CommitterTest {
   }
 
   private CompletableFuture<Integer> putMany(String collection, int count) {
-    return one.core.transact(
-        edit -> {
-          IntStream.range(0, count).forEach(i -> edit.put(collection + "/" + i, Map.of()));
-          return count;
-        });
+    return one.core.transact(edit -> {
+      IntStream.range(0, count).forEach(i -> edit.put(collection + "/" + i, Map.of()));
+      return count;
+    });
   }
 
   @Test

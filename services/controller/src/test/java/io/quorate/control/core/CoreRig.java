@@ -128,19 +128,17 @@ final class CoreRig {
     }
 
     CompletableFuture<Boolean> put(String key, String field, Object value) {
-      return core.transact(
-          edit -> {
-            edit.put(key, Map.of(field, value));
-            return true;
-          });
+      return core.transact(edit -> {
+        edit.put(key, Map.of(field, value));
+        return true;
+      });
     }
 
     CompletableFuture<Boolean> remove(String key) {
-      return core.transact(
-          edit -> {
-            edit.remove(key);
-            return true;
-          });
+      return core.transact(edit -> {
+        edit.remove(key);
+        return true;
+      });
     }
 
     String status(String portId) {
@@ -243,14 +241,13 @@ final class CoreRig {
       if (commit.writes().size() > writesMax) {
         return CompletableFuture.failedFuture(new IOException("the request is too large"));
       }
-      return call(
-          () -> {
-            if (commit.revision() != commits.size() + 1) {
-              return false;
-            }
-            commit.writes().forEach((key, value) -> values.compute(key, (_, _) -> value));
-            return commits.add(commit);
-          });
+      return call(() -> {
+        if (commit.revision() != commits.size() + 1) {
+          return false;
+        }
+        commit.writes().forEach((key, value) -> values.compute(key, (_, _) -> value));
+        return commits.add(commit);
+      });
     }
 
     @Override

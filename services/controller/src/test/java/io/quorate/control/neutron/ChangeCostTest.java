@@ -72,12 +72,11 @@ final class ChangeCostTest {
   private long reads(int times, Consumer<Edit> change) {
     return api.finish(
         api.core()
-            .transact(
-                edit -> {
-                  CountingEdit counting = new CountingEdit(edit);
-                  IntStream.range(0, times).forEach(_ -> change.accept(counting));
-                  return counting.reads;
-                }));
+            .transact(edit -> {
+              CountingEdit counting = new CountingEdit(edit);
+              IntStream.range(0, times).forEach(_ -> change.accept(counting));
+              return counting.reads;
+            }));
   }
 
   /** Creates one of everything. */

@@ -88,22 +88,22 @@ final class NetworksTest {
       quoteCharacter = '`',
       textBlock =
           """
-      'provider:network_type':'flat' | needs provider:physical_network
-      'provider:segmentation_id':5 | needs provider:network_type
-      'provider:network_type':'local','provider:segmentation_id':5 | cannot have
-      'provider:network_type':'vxlan','provider:physical_network':'a' | cannot have
-      'provider:network_type':'vlan','provider:segmentation_id':5 | needs provider:physical
-      'provider:network_type':'vlan','provider:physical_network':'a','provider:segmentation_id':4095 | 4094
-      'provider:network_type':'gre' | local or flat or vlan or vxlan
-      'mtu':1500 | at most 1450
-      'mtu':67 | from 68
-      'vlan_transparent':true | only false is supported
-      'qos_policy_id':null | "qos_policy_id" is not supported
-      'nmae':'a' | did you mean "name"?
-      'name':null | expected a string
-      'status':'ACTIVE' | read-only
-      'project_id':'a','tenant_id':'b' | must be equal
-      """)
+          'provider:network_type':'flat' | needs provider:physical_network
+          'provider:segmentation_id':5 | needs provider:network_type
+          'provider:network_type':'local','provider:segmentation_id':5 | cannot have
+          'provider:network_type':'vxlan','provider:physical_network':'a' | cannot have
+          'provider:network_type':'vlan','provider:segmentation_id':5 | needs provider:physical
+          'provider:network_type':'vlan','provider:physical_network':'a','provider:segmentation_id':4095 | 4094
+          'provider:network_type':'gre' | local or flat or vlan or vxlan
+          'mtu':1500 | at most 1450
+          'mtu':67 | from 68
+          'vlan_transparent':true | only false is supported
+          'qos_policy_id':null | "qos_policy_id" is not supported
+          'nmae':'a' | did you mean "name"?
+          'name':null | expected a string
+          'status':'ACTIVE' | read-only
+          'project_id':'a','tenant_id':'b' | must be equal
+          """)
   void aWrongNetworkIsRefusedWithItsCause(String fields, String cause) {
     assertThat(api.post("network", fields).is(400).toString()).contains(cause);
     assertThat(api.list("network", "")).isEmpty();

@@ -105,21 +105,21 @@ final class PortResourceTest {
       quoteCharacter = '`',
       textBlock =
           """
-      'fixed_ips':[{'ip_address':'10.0.0.2'}] | 409 | IpAddressAlreadyAllocated
-      'fixed_ips':[{'ip_address':'10.0.0.7'}] | 400 | InvalidIpForNetwork
-      'fixed_ips':[{'ip_address':'10.0.0.0','subnet_id':@}] | 400 | InvalidIpForSubnet
-      'fixed_ips':[{'ip_address':'10.0.0.3'},{'ip_address':'10.0.0.3'}] | 400 | InvalidInput
-      'fixed_ips':[{}] | 400 | InvalidInput
-      'fixed_ips':[{'ip_address':''}] | 400 | HTTPBadRequest
-      'mac_address':'02:00:00:00:00:AA' | 409 | MacAddressInUse
-      'mac_address':'01:00:5e:00:00:01' | 400 | HTTPBadRequest
-      'mac_address':'00:00:00:00:00:00' | 400 | HTTPBadRequest
-      'security_groups':[@] | 404 | SecurityGroupNotFound
-      'device_owner':'network:router_interface' | 400 | InvalidInput
-      'binding:vnic_type':'direct' | 400 | HTTPBadRequest
-      'binding:profile':{'a':1} | 400 | HTTPBadRequest
-      'allowed_address_pairs':[{'ip_address':'1.1.1.1'},{'ip_address':'1.1.1.1'}] | 400 | DuplicateAddressPairInRequest
-      """)
+          'fixed_ips':[{'ip_address':'10.0.0.2'}] | 409 | IpAddressAlreadyAllocated
+          'fixed_ips':[{'ip_address':'10.0.0.7'}] | 400 | InvalidIpForNetwork
+          'fixed_ips':[{'ip_address':'10.0.0.0','subnet_id':@}] | 400 | InvalidIpForSubnet
+          'fixed_ips':[{'ip_address':'10.0.0.3'},{'ip_address':'10.0.0.3'}] | 400 | InvalidInput
+          'fixed_ips':[{}] | 400 | InvalidInput
+          'fixed_ips':[{'ip_address':''}] | 400 | HTTPBadRequest
+          'mac_address':'02:00:00:00:00:AA' | 409 | MacAddressInUse
+          'mac_address':'01:00:5e:00:00:01' | 400 | HTTPBadRequest
+          'mac_address':'00:00:00:00:00:00' | 400 | HTTPBadRequest
+          'security_groups':[@] | 404 | SecurityGroupNotFound
+          'device_owner':'network:router_interface' | 400 | InvalidInput
+          'binding:vnic_type':'direct' | 400 | HTTPBadRequest
+          'binding:profile':{'a':1} | 400 | HTTPBadRequest
+          'allowed_address_pairs':[{'ip_address':'1.1.1.1'},{'ip_address':'1.1.1.1'}] | 400 | DuplicateAddressPairInRequest
+          """)
   void aWrongPortIsRefusedAtCreationAndLater(String fields, int status, String type) {
     post("'mac_address':'02:00:00:00:00:aa'").is(201);
 

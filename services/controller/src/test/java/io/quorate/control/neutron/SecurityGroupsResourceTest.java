@@ -34,13 +34,8 @@ final class SecurityGroupsResourceTest {
   private List<String> rules(AttributeMap of, String ethertype) {
     return api.show(GROUP, of).objects("security_group_rules").stream()
         .filter(rule -> rule.text("ethertype").equals(ethertype))
-        .map(
-            rule ->
-                rule.get("direction")
-                    + " "
-                    + rule.get("protocol")
-                    + " "
-                    + rule.get("remote_group_id"))
+        .map(rule ->
+            rule.get("direction") + " " + rule.get("protocol") + " " + rule.get("remote_group_id"))
         .toList();
   }
 
@@ -97,12 +92,12 @@ final class SecurityGroupsResourceTest {
       quoteCharacter = '`',
       textBlock =
           """
-      'protocol':'TCP' | 'protocol':6
-      'protocol':'udp' | 'protocol':'17','port_range_min':1,'port_range_max':65535
-      'protocol':null | 'remote_ip_prefix':'0.0.0.0/0','description':'other'
-      'remote_ip_prefix':'10.0.0.1' | 'remote_ip_prefix':'10.0.0.1/32'
-      'remote_ip_prefix':'10.0.0.1/8' | 'remote_ip_prefix':'10.0.0.0/8'
-      """)
+          'protocol':'TCP' | 'protocol':6
+          'protocol':'udp' | 'protocol':'17','port_range_min':1,'port_range_max':65535
+          'protocol':null | 'remote_ip_prefix':'0.0.0.0/0','description':'other'
+          'remote_ip_prefix':'10.0.0.1' | 'remote_ip_prefix':'10.0.0.1/32'
+          'remote_ip_prefix':'10.0.0.1/8' | 'remote_ip_prefix':'10.0.0.0/8'
+          """)
   void aRuleWithTheSameMeaningExistsAlready(String first, String second) {
     String id = ingress(first).is(201).object(RULE).id();
 
@@ -123,22 +118,22 @@ final class SecurityGroupsResourceTest {
       quoteCharacter = '`',
       textBlock =
           """
-      'protocol':'tcp','port_range_min':70000,'port_range_max':70000 | SecurityGroupInvalidPortValue
-      'protocol':'tcp','port_range_min':0,'port_range_max':9 | SecurityGroupInvalidPortValue
-      'protocol':'tcp','port_range_min':9,'port_range_max':8 | SecurityGroupInvalidPortRange
-      'protocol':'tcp','port_range_min':9 | SecurityGroupInvalidPortRange
-      'port_range_min':9,'port_range_max':9 | SecurityGroupProtocolRequiredWithPorts
-      'protocol':'gre','port_range_min':9,'port_range_max':9 | SecurityGroupInvalidProtocolForPort
-      'protocol':'icmp','port_range_max':0 | SecurityGroupMissingIcmpType
-      'protocol':'icmp','port_range_min':256 | SecurityGroupInvalidIcmpValue
-      'protocol':256 | SecurityGroupRuleInvalidProtocol
-      'protocol':'ipv6-icmp' | SecurityGroupEthertypeConflictWithProtocol
-      'remote_group_id':@,'remote_ip_prefix':'9.0.0.0/8' | SecurityGroupMultipleRemoteEntites
-      'ethertype':'IPv6','remote_ip_prefix':'10.0.0.0/8' | SecurityGroupRuleParameterConflict
-      'ethertype':'IPv6','remote_ip_prefix':'fd00::/129' | HTTPBadRequest
-      'ethertype':'IPv6','remote_ip_prefix':'fe80::1%eth0' | HTTPBadRequest
-      'remote_ip_prefix':'::/0' | SecurityGroupRuleParameterConflict
-      """)
+          'protocol':'tcp','port_range_min':70000,'port_range_max':70000 | SecurityGroupInvalidPortValue
+          'protocol':'tcp','port_range_min':0,'port_range_max':9 | SecurityGroupInvalidPortValue
+          'protocol':'tcp','port_range_min':9,'port_range_max':8 | SecurityGroupInvalidPortRange
+          'protocol':'tcp','port_range_min':9 | SecurityGroupInvalidPortRange
+          'port_range_min':9,'port_range_max':9 | SecurityGroupProtocolRequiredWithPorts
+          'protocol':'gre','port_range_min':9,'port_range_max':9 | SecurityGroupInvalidProtocolForPort
+          'protocol':'icmp','port_range_max':0 | SecurityGroupMissingIcmpType
+          'protocol':'icmp','port_range_min':256 | SecurityGroupInvalidIcmpValue
+          'protocol':256 | SecurityGroupRuleInvalidProtocol
+          'protocol':'ipv6-icmp' | SecurityGroupEthertypeConflictWithProtocol
+          'remote_group_id':@,'remote_ip_prefix':'9.0.0.0/8' | SecurityGroupMultipleRemoteEntites
+          'ethertype':'IPv6','remote_ip_prefix':'10.0.0.0/8' | SecurityGroupRuleParameterConflict
+          'ethertype':'IPv6','remote_ip_prefix':'fd00::/129' | HTTPBadRequest
+          'ethertype':'IPv6','remote_ip_prefix':'fe80::1%eth0' | HTTPBadRequest
+          'remote_ip_prefix':'::/0' | SecurityGroupRuleParameterConflict
+          """)
   void aWrongRuleIsRefused(String fields, String type) {
     ingress(fields, group).isError(400, type);
   }

@@ -131,11 +131,10 @@ final class ControlFileTest {
     ControlConfig config = ControlConfig.of(folder.resolve("data"));
     try (ControlServer server = ControlServer.open(config)) {
       server
-          .transact(
-              edit -> {
-                edit.put("things/a", Map.of("n", 1));
-                return true;
-              })
+          .transact(edit -> {
+            edit.put("things/a", Map.of("n", 1));
+            return true;
+          })
           .get();
       assertThatThrownBy(() -> ControlServer.open(config)).hasMessageContaining("data");
     }

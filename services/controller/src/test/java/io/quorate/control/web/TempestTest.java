@@ -112,17 +112,16 @@ final class TempestTest {
     JsonText.write(
         folder.resolve("accounts.json"),
         Stream.of("red", "blue", "green", "admin-a", "admin-b")
-            .map(
-                user ->
-                    Map.of(
-                        "username",
-                        user,
-                        "project_name",
-                        user,
-                        "password",
-                        "unchecked",
-                        "roles",
-                        user.startsWith("admin") ? List.of("admin") : List.of()))
+            .map(user ->
+                Map.of(
+                    "username",
+                    user,
+                    "project_name",
+                    user,
+                    "password",
+                    "unchecked",
+                    "roles",
+                    user.startsWith("admin") ? List.of("admin") : List.of()))
             .toList());
   }
 

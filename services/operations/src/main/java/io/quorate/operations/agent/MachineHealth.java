@@ -128,13 +128,12 @@ record MachineHealth(
       }
     }
     StringBuilder text = new StringBuilder();
-    samples.forEach(
-        (meter, lines) -> {
-          String name = "quorate_fabric_" + meter.name().toLowerCase(Locale.ROOT);
-          text.append("# HELP " + name + " " + meter.help + "\n");
-          text.append("# TYPE " + name + " " + meter.type + "\n");
-          lines.forEach(line -> text.append(name).append(line).append('\n'));
-        });
+    samples.forEach((meter, lines) -> {
+      String name = "quorate_fabric_" + meter.name().toLowerCase(Locale.ROOT);
+      text.append("# HELP " + name + " " + meter.help + "\n");
+      text.append("# TYPE " + name + " " + meter.type + "\n");
+      lines.forEach(line -> text.append(name).append(line).append('\n'));
+    });
     return text.toString();
   }
 
@@ -143,9 +142,8 @@ record MachineHealth(
     add(samples, Meter.CLIENT_PACKETS_TOTAL, labels, status.stamped());
     status
         .drops()
-        .forEach(
-            (why, count) ->
-                add(samples, Meter.DROPPED_TOTAL, labels + "," + label("reason", why), count));
+        .forEach((why, count) ->
+            add(samples, Meter.DROPPED_TOTAL, labels + "," + label("reason", why), count));
     if (status.node() > 0) {
       add(samples, Meter.MEMBER_HAS_LEADER, labels, status.trusts() > 0 ? 1 : 0);
       add(samples, Meter.MEMBER_IS_LEADER, labels, status.leads() ? 1 : 0);

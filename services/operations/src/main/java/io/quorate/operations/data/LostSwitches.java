@@ -73,10 +73,9 @@ public final class LostSwitches {
   private static int clusterId(Deployment live) {
     return live.switches().stream()
         .filter(each -> isIntact(live, each))
-        .map(
-            each ->
-                Registers.clusterOf(
-                    new SwitchFiles(live, each.name()).openRegisters(0, registers(live, 0))))
+        .map(each ->
+            Registers.clusterOf(
+                new SwitchFiles(live, each.name()).openRegisters(0, registers(live, 0))))
         .filter(id -> id != 0)
         .findFirst()
         .orElse(0);

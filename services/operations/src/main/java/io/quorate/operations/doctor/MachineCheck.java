@@ -91,12 +91,11 @@ record MachineCheck(Checkup checkup) {
         new TreeMap<>(Map.of(12, "CAP_NET_ADMIN", 13, "CAP_NET_RAW", 21, "CAP_SYS_ADMIN"));
     long effective = effective();
     List<String> lacking = new ArrayList<>();
-    needed.forEach(
-        (bit, name) -> {
-          if ((effective >>> bit & 1) == 0) {
-            lacking.add(name);
-          }
-        });
+    needed.forEach((bit, name) -> {
+      if ((effective >>> bit & 1) == 0) {
+        lacking.add(name);
+      }
+    });
     if (!lacking.isEmpty()) {
       checkup.error(
           "capabilities",
@@ -181,10 +180,9 @@ record MachineCheck(Checkup checkup) {
   private void tcpEdge() {
     if (checkup.has("ip") && checkup.has("unshare")) {
       KernelSupport.missingModule(checkup.shell())
-          .ifPresent(
-              module ->
-                  checkup.note(
-                      "tcp-edge", module, "the kernel lacks this module; only --tcp needs it"));
+          .ifPresent(module ->
+              checkup.note(
+                  "tcp-edge", module, "the kernel lacks this module; only --tcp needs it"));
     }
   }
 

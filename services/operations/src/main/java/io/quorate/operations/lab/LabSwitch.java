@@ -23,7 +23,8 @@ public final class LabSwitch {
       ovsdb-server "$OVS_DBDIR/conf.db" --remote="punix:$OVS_RUNDIR/db.sock" \
         --remote=db:Open_vSwitch,Open_vSwitch,manager_options \
         --private-key=db:Open_vSwitch,SSL,private_key --certificate=db:Open_vSwitch,SSL,certificate \
-        --ca-cert=db:Open_vSwitch,SSL,ca_cert""";
+        --ca-cert=db:Open_vSwitch,SSL,ca_cert\
+      """;
 
   private final NamespaceGroup group;
   private final int number;
@@ -50,14 +51,14 @@ public final class LabSwitch {
     group.run(
         hub,
         """
-      for network in underlay control outside; do
-        ip link add %1$s-$network master $network up type veth peer name $network netns %2$s
-        ip -n %2$s link set $network up
-      done
-      ethtool -K %1$s-outside tx off
-      ip -n %2$s link set underlay arp off
-      ip -n %2$s address add 192.168.76.%3$s/24 dev control
-      """
+        for network in underlay control outside; do
+          ip link add %1$s-$network master $network up type veth peer name $network netns %2$s
+          ip -n %2$s link set $network up
+        done
+        ethtool -K %1$s-outside tx off
+        ip -n %2$s link set underlay arp off
+        ip -n %2$s address add 192.168.76.%3$s/24 dev control
+        """
             .formatted(name(), namespace, number));
   }
 
@@ -67,11 +68,11 @@ public final class LabSwitch {
         String.format(
             Locale.ROOT,
             """
-      ovs-vsctl add-br br-phy -- set bridge br-phy datapath_type=%s \
-        other_config:hwaddr=02:00:00:00:77:%02x -- add-port br-phy underlay
-      ip address add %s/24 dev br-phy
-      ip link set br-phy up
-      """,
+            ovs-vsctl add-br br-phy -- set bridge br-phy datapath_type=%s \
+              other_config:hwaddr=02:00:00:00:77:%02x -- add-port br-phy underlay
+            ip address add %s/24 dev br-phy
+            ip link set br-phy up
+            """,
             datapathType,
             number,
             tunnelIp()));

@@ -39,25 +39,23 @@ public record FolderVote(
     List<String> hosts = List.copyOf(folders.keySet());
     Map<String, Map<String, File>> byName = new TreeMap<>();
     Map<String, List<Objection>> objections = new LinkedHashMap<>();
-    folders.forEach(
-        (host, files) -> {
-          objections.put(host, new ArrayList<>());
-          files.forEach(
-              each -> byName.computeIfAbsent(each.name(), _ -> new HashMap<>()).put(host, each));
-        });
+    folders.forEach((host, files) -> {
+      objections.put(host, new ArrayList<>());
+      files.forEach(
+          each -> byName.computeIfAbsent(each.name(), _ -> new HashMap<>()).put(host, each));
+    });
     List<String> ties = new ArrayList<>();
-    byName.forEach(
-        (name, held) -> {
-          List<Optional<File>> copies =
-              hosts.stream().map(each -> Optional.ofNullable(held.get(each))).toList();
-          for (int i = 0; i < hosts.size(); i++) {
-            List<Objection> own = Objects.requireNonNull(objections.get(hosts.get(i)));
-            objection(name, copies.get(i), copies).ifPresent(own::add);
-          }
-          if (majority(copies, each -> each).isEmpty() && copies.stream().distinct().count() == 2) {
-            ties.add(name);
-          }
-        });
+    byName.forEach((name, held) -> {
+      List<Optional<File>> copies =
+          hosts.stream().map(each -> Optional.ofNullable(held.get(each))).toList();
+      for (int i = 0; i < hosts.size(); i++) {
+        List<Objection> own = Objects.requireNonNull(objections.get(hosts.get(i)));
+        objection(name, copies.get(i), copies).ifPresent(own::add);
+      }
+      if (majority(copies, each -> each).isEmpty() && copies.stream().distinct().count() == 2) {
+        ties.add(name);
+      }
+    });
     return decide(objections, ties);
   }
 
@@ -110,19 +108,18 @@ public record FolderVote(
     List<String> fit = new ArrayList<>();
     List<String> all = new ArrayList<>();
     Map<String, String> contradicted = new LinkedHashMap<>();
-    objections.forEach(
-        (host, own) -> {
-          Optional<String> words =
-              own.stream()
-                  .min(Comparator.comparing(Objection::isWeak))
-                  .map(each -> host + " " + each.words());
-          words.ifPresent(all::add);
-          if (badness.compare(own, fewest) == 0) {
-            fit.add(host);
-          } else {
-            contradicted.put(host, words.orElseThrow());
-          }
-        });
+    objections.forEach((host, own) -> {
+      Optional<String> words =
+          own.stream()
+              .min(Comparator.comparing(Objection::isWeak))
+              .map(each -> host + " " + each.words());
+      words.ifPresent(all::add);
+      if (badness.compare(own, fewest) == 0) {
+        fit.add(host);
+      } else {
+        contradicted.put(host, words.orElseThrow());
+      }
+    });
     // A server may name a file after its host.
     long withOwnFiles =
         objections.values().stream()

@@ -92,9 +92,8 @@ final class NamespaceLab extends RealLab {
       copy.take(nowNs(), null);
     }
     List<Datagram> replies = copy.transcript().sentAfter(passed);
-    replies.forEach(
-        each ->
-            client.send(SERVICE, each.sourcePort(), each.address(), each.port(), each.payload()));
+    replies.forEach(each ->
+        client.send(SERVICE, each.sourcePort(), each.address(), each.port(), each.payload()));
     passed += replies.size();
   }
 

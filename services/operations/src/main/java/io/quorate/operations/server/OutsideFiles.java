@@ -113,14 +113,13 @@ public record OutsideFiles(Path runDirectory) {
             .toList();
     return files.stream()
         .findFirst()
-        .map(
-            first ->
-                "the server keeps data outside $SERVER_DIR, in %s%s; move that data into $SERVER_DIR, or delete what the server can do without"
-                    .formatted(
-                        Printable.line(first),
-                        files.size() == 1
-                            ? ""
-                            : " and " + Line.counted(files.size() - 1, "other file")));
+        .map(first ->
+            "the server keeps data outside $SERVER_DIR, in %s%s; move that data into $SERVER_DIR, or delete what the server can do without"
+                .formatted(
+                    Printable.line(first),
+                    files.size() == 1
+                        ? ""
+                        : " and " + Line.counted(files.size() - 1, "other file")));
   }
 
   /**
@@ -131,10 +130,9 @@ public record OutsideFiles(Path runDirectory) {
     return points().reversed().stream()
         .filter(this::isProved)
         .limit(1)
-        .flatMap(
-            point ->
-                Stream.ofNullable(
-                    folder(point).toFile().listFiles((_, name) -> name.endsWith(LINK_ENDING))))
+        .flatMap(point ->
+            Stream.ofNullable(
+                folder(point).toFile().listFiles((_, name) -> name.endsWith(LINK_ENDING))))
         .flatMap(Stream::of)
         .flatMap(link -> changed(link.toPath()).stream())
         .map(Path::normalize)

@@ -22,13 +22,13 @@ class StoredKeysTest {
       delimiter = '|',
       textBlock =
           """
-      60..120 ticks | 90..180 ticks    | none
-      300us..450us  | 1ms              | none
-      c2, c3]       | c2, c3, c4]      | hosts: the ip of h1, which was 10.0.0.4
-      port: 7000    | port: 7001       | service: port
-      : durable     | : volatile       | paxos: durability
-      [h7, h8, h9]  | [h7, h8]         | hosts: h9
-      """)
+          60..120 ticks | 90..180 ticks    | none
+          300us..450us  | 1ms              | none
+          c2, c3]       | c2, c3, c4]      | hosts: the ip of h1, which was 10.0.0.4
+          port: 7000    | port: 7001       | service: port
+          : durable     | : volatile       | paxos: durability
+          [h7, h8, h9]  | [h7, h8]         | hosts: h9
+          """)
   void namesTheKeyThatMustNotChange(String old, String now, String key, @TempDir Path folder)
       throws IOException {
     String text = Files.readString(STORED);

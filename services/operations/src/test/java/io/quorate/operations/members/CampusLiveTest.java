@@ -51,15 +51,15 @@ import org.junit.jupiter.api.io.TempDir;
 final class CampusLiveTest {
   private static final String MORE_HOSTS =
       """
-    hosts:
-      - {host: desk, on: east, ip: 10.0.1.21/24, mac: "02:00:00:00:99:01"}
-      - {host: lab, on: west, ip: 10.0.1.22/24}
-      - {host: busy, on: west, ip: 10.0.1.23/24}
-      - {host: isc, on: east, ip: 10.0.1.24/24, mac: "02:00:00:00:99:02"}
-      - {host: isp, on: west, ip: 203.0.113.1/24, aliases: 198.51.100.7}
-      - {host: twin, on: east, ip: 10.0.2.7/24, gateway: 10.0.2.1}
-      - {host: visitor, on: west, ip: 10.0.1.25/24}
-    """;
+      hosts:
+        - {host: desk, on: east, ip: 10.0.1.21/24, mac: "02:00:00:00:99:01"}
+        - {host: lab, on: west, ip: 10.0.1.22/24}
+        - {host: busy, on: west, ip: 10.0.1.23/24}
+        - {host: isc, on: east, ip: 10.0.1.24/24, mac: "02:00:00:00:99:02"}
+        - {host: isp, on: west, ip: 203.0.113.1/24, aliases: 198.51.100.7}
+        - {host: twin, on: east, ip: 10.0.2.7/24, gateway: 10.0.2.1}
+        - {host: visitor, on: west, ip: 10.0.1.25/24}
+      """;
   private static final String MORE_OF_L3 =
       """
       routes:
@@ -167,12 +167,12 @@ final class CampusLiveTest {
       throws IOException {
     String text =
         """
-    #!/bin/sh
-    [ -n "%2$s" ] || exit 0
-    ip address replace %2$s/%3$s dev eth0
-    ip route replace default via 10.0.1.1
-    echo %1$s %2$s %3$s %4$s >> %5$s/events
-    """
+        #!/bin/sh
+        [ -n "%2$s" ] || exit 0
+        ip address replace %2$s/%3$s dev eth0
+        ip route replace default via 10.0.1.1
+        echo %1$s %2$s %3$s %4$s >> %5$s/events
+        """
             .formatted(event, address, mask, rest, directory);
     return Files.setPosixFilePermissions(
         Files.writeString(directory.resolve("script"), text),
@@ -245,21 +245,20 @@ final class CampusLiveTest {
 
   @Test
   void aClosedUdpPortBehindDnatRefusesItsClient() {
-    assertThatThrownBy(
-            () ->
-                NetworkNamespace.callIn(
-                    network.live.hostNamespace("h1"),
-                    () -> {
-                      try (DatagramSocket socket = new DatagramSocket()) {
-                        socket.setSoTimeout(Patience.LIMIT_MS);
-                        socket.connect(InetAddress.ofLiteral("10.0.9.9"), 53);
-                        socket.send(new DatagramPacket(new byte[1], 1));
-                        socket.receive(new DatagramPacket(new byte[1], 1));
-                        return true;
-                      } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            NetworkNamespace.callIn(
+                network.live.hostNamespace("h1"),
+                () -> {
+                  try (DatagramSocket socket = new DatagramSocket()) {
+                    socket.setSoTimeout(Patience.LIMIT_MS);
+                    socket.connect(InetAddress.ofLiteral("10.0.9.9"), 53);
+                    socket.send(new DatagramPacket(new byte[1], 1));
+                    socket.receive(new DatagramPacket(new byte[1], 1));
+                    return true;
+                  } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                  }
+                }))
         .hasRootCauseInstanceOf(PortUnreachableException.class);
   }
 

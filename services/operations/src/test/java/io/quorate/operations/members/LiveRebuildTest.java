@@ -130,12 +130,11 @@ final class LiveRebuildTest {
     assertThat(now.isLost()).isFalse();
     assertThat(now.members())
         .hasSize(3)
-        .allSatisfy(
-            each -> {
-              Replica survivor = Objects.requireNonNull(each.survivor());
-              assertThat(survivor.nextSlot()).isEqualTo(2);
-              assertThat(survivor.votedBelow()).isEqualTo(3);
-            });
+        .allSatisfy(each -> {
+          Replica survivor = Objects.requireNonNull(each.survivor());
+          assertThat(survivor.nextSlot()).isEqualTo(2);
+          assertThat(survivor.votedBelow()).isEqualTo(3);
+        });
     assertThat(new SwitchFiles(run, "S3", next).countStart(0)).isGreaterThan(1 << 16);
   }
 

@@ -104,13 +104,10 @@ final class ExistingProgramTest {
   @Live(openVSwitch = true)
   @Tag("long")
   void aServerThatEndsIsToldWithItsLastWords() {
-    assertThatThrownBy(
-            () ->
-                new TestFabric(
-                        "server-backed.yaml",
-                        LinkMode.DIRECT,
-                        "sh -c 'echo no such colour; exit 3'")
-                    .close())
+    assertThatThrownBy(() ->
+            new TestFabric(
+                    "server-backed.yaml", LinkMode.DIRECT, "sh -c 'echo no such colour; exit 3'")
+                .close())
         .isInstanceOf(TopologyException.class)
         .hasMessageContaining("the server on h")
         .hasMessageContaining("has ended: no such colour");

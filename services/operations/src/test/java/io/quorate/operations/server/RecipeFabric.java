@@ -154,10 +154,8 @@ final class RecipeFabric implements AutoCloseable {
   /** Waits until all hosts are in step. No host may ever have been outvoted or kept out. */
   void assertAllHostsAgree() {
     var _ =
-        Patience.comesTrue(
-            () ->
-                hosts().stream().filter(HostStatus::hasAll).count() == 3
-                    || count(Kind.KEPT_OUT) > 0);
+        Patience.comesTrue(() ->
+            hosts().stream().filter(HostStatus::hasAll).count() == 3 || count(Kind.KEPT_OUT) > 0);
     assertThat(hosts())
         .as(this::status)
         .hasSize(3)

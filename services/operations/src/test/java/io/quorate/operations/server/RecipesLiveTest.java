@@ -153,10 +153,8 @@ final class RecipesLiveTest {
     assertThat(recipe.equals("radius") ? changes.subList(0, 1) : changes)
         .as("-Dquorate.recipe=%s -Dquorate.seed=%d", recipe, SEED)
         .isNotEmpty()
-        .allMatch(
-            number ->
-                IntStream.range(0, TRIES)
-                    .anyMatch(_ -> client(service, recipe, "c2", "get", number)));
+        .allMatch(number ->
+            IntStream.range(0, TRIES).anyMatch(_ -> client(service, recipe, "c2", "get", number)));
     service.assertAllHostsAgree();
   }
 

@@ -67,7 +67,8 @@ final class ServiceHostsLiveTest {
   private static final String SAVE =
       """
       bash -c 'exec 3<>/dev/tcp/127.0.0.1/11211; printf "get saved\\r\\nquit\\r\\n" >&3
-        sed "s/^VALUE saved 0/set saved 0 0/; s/^END/quit/" <&3 >"$STATE_FILE"'""";
+        sed "s/^VALUE saved 0/set saved 0 0/; s/^END/quit/" <&3 >"$STATE_FILE"'\
+      """;
 
   private static final String LOAD =
       "bash -c 'exec 3<>/dev/tcp/127.0.0.1/11211; cat \"$STATE_FILE\" >&3; cat <&3'";

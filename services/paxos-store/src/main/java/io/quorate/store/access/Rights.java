@@ -36,9 +36,8 @@ public final class Rights {
   private List<KeyRange> rangesBut(Permission.Type only) {
     return roles.stream()
         .flatMap(role -> role.getPermissionsList().stream())
-        .filter(
-            each ->
-                each.getPermType() != only && each.getPermType() != Permission.Type.UNRECOGNIZED)
+        .filter(each ->
+            each.getPermType() != only && each.getPermType() != Permission.Type.UNRECOGNIZED)
         .map(each -> KeyRange.of(each.getKey(), each.getRangeEnd()))
         .sorted(KeyRange.BY_START)
         .toList();

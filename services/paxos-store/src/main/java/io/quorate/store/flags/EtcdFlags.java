@@ -61,18 +61,17 @@ public final class EtcdFlags {
         find("config-file")
             .or(() -> Optional.of(new Flag(FILE_VARIABLE, path)).filter(_ -> !path.isEmpty()));
     new TreeMap<>(environment)
-        .forEach(
-            (variable, value) -> {
-              if (!variable.startsWith(VARIABLE) || value.isEmpty()) {
-                return;
-              }
-              if (file.isEmpty()) {
-                String name = variable.substring(VARIABLE.length()).replace('_', '-');
-                add(name.toLowerCase(Locale.ROOT), variable, value);
-              } else if (!variable.equals(file.get().origin())) {
-                unknown.add(variable);
-              }
-            });
+        .forEach((variable, value) -> {
+          if (!variable.startsWith(VARIABLE) || value.isEmpty()) {
+            return;
+          }
+          if (file.isEmpty()) {
+            String name = variable.substring(VARIABLE.length()).replace('_', '-');
+            add(name.toLowerCase(Locale.ROOT), variable, value);
+          } else if (!variable.equals(file.get().origin())) {
+            unknown.add(variable);
+          }
+        });
     file.ifPresent(this::replaceBy);
   }
 
@@ -87,15 +86,14 @@ public final class EtcdFlags {
   private void addAll(String prefix, ConfigValue mapping) {
     mapping
         .map()
-        .forEach(
-            (key, value) -> {
-              // Go matches keys whatever their case.
-              switch (key.toLowerCase(Locale.ROOT)) {
-                case "client-transport-security" -> addAll("", value);
-                case "peer-transport-security" -> addAll("peer-", value);
-                default -> add(prefix + key, value);
-              }
-            });
+        .forEach((key, value) -> {
+          // Go matches keys whatever their case.
+          switch (key.toLowerCase(Locale.ROOT)) {
+            case "client-transport-security" -> addAll("", value);
+            case "peer-transport-security" -> addAll("peer-", value);
+            default -> add(prefix + key, value);
+          }
+        });
   }
 
   private void add(String key, ConfigValue value) {

@@ -159,10 +159,9 @@ final class InitialCluster {
     Duration election = Duration.ofMillis(timeout.number(1));
     // As in etcd, a request outlasts an election.
     Duration request = election.multipliedBy(2).plusSeconds(5);
-    return timeout.check(
-        () ->
-            node.withElectionTimeout(election)
-                .withRequestTimeout(Collections.max(List.of(request, node.requestTimeout()))));
+    return timeout.check(() ->
+        node.withElectionTimeout(election)
+            .withRequestTimeout(Collections.max(List.of(request, node.requestTimeout()))));
   }
 
   /** Peers always check each other's certificates, whatever {@code --peer-client-cert-auth} is. */

@@ -44,11 +44,10 @@ final class Connections {
 
   private Iterable<Future<?>> repeat(long intervalNs, Consumer<HttpConnection> action) {
     return byLoop.entrySet().stream()
-        .<Future<?>>map(
-            loop ->
-                loop.getKey()
-                    .scheduleWithFixedDelay(
-                        () -> loop.getValue().forEach(action), 0, intervalNs, TimeUnit.NANOSECONDS))
+        .<Future<?>>map(loop ->
+            loop.getKey()
+                .scheduleWithFixedDelay(
+                    () -> loop.getValue().forEach(action), 0, intervalNs, TimeUnit.NANOSECONDS))
         .toList();
   }
 
@@ -74,12 +73,11 @@ final class Connections {
     ofLoop.add(connection);
     channel
         .closeFuture()
-        .addListener(
-            _ -> {
-              ofLoop.remove(connection);
-              load.open.add(-bytes);
-              count.decrementAndGet();
-            });
+        .addListener(_ -> {
+          ofLoop.remove(connection);
+          load.open.add(-bytes);
+          count.decrementAndGet();
+        });
     return connection;
   }
 

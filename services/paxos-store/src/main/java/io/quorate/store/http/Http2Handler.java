@@ -63,9 +63,8 @@ final class Http2Handler extends Http2EventAdapter implements HttpConnection.Pro
   public List<HttpExchange> exchanges() {
     List<HttpExchange> all = new ArrayList<>();
     try {
-      streams.forEachActiveStream(
-          stream ->
-              stream.getProperty(exchanges) == null || all.add(stream.getProperty(exchanges)));
+      streams.forEachActiveStream(stream ->
+          stream.getProperty(exchanges) == null || all.add(stream.getProperty(exchanges)));
     } catch (Http2Exception e) {
       throw new IllegalStateException(e);
     }

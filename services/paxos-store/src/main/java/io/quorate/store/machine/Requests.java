@@ -76,10 +76,8 @@ public final class Requests {
 
   public static boolean isReadOnly(TxnRequest txn) {
     return operations(txn)
-        .allMatch(
-            each ->
-                each.hasRequestRange()
-                    || (each.hasRequestTxn() && isReadOnly(each.getRequestTxn())));
+        .allMatch(each ->
+            each.hasRequestRange() || (each.hasRequestTxn() && isReadOnly(each.getRequestTxn())));
   }
 
   /** True if it has ranges, nothing else, and all of them accept an old state. */

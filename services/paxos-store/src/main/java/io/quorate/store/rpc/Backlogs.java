@@ -40,12 +40,11 @@ public final class Backlogs {
 
   /** Call it often enough that the store cannot grow much in between. */
   public void check() {
-    marks.forEach(
-        (call, since) -> {
-          if (!fits.test(since) && marks.remove(call, since)) {
-            call.executor()
-                .execute(() -> call.abort("its unread answer holds history that was compacted"));
-          }
-        });
+    marks.forEach((call, since) -> {
+      if (!fits.test(since) && marks.remove(call, since)) {
+        call.executor()
+            .execute(() -> call.abort("its unread answer holds history that was compacted"));
+      }
+    });
   }
 }

@@ -214,16 +214,15 @@ public final class RpcCall {
   }
 
   HttpExchange.Listener start(Consumer<RpcCall> admission) {
-    guarded(
-        () -> {
-          admission.accept(this);
-          if (method.descriptor().isServerStreaming() && !keep(0)) {
-            throw EtcdError.TOO_MANY_REQUESTS.exception();
-          }
-          setDeadline();
-          listener = method.open(this);
-          exchange.setAwaitingRequest(!method.descriptor().isClientStreaming());
-        });
+    guarded(() -> {
+      admission.accept(this);
+      if (method.descriptor().isServerStreaming() && !keep(0)) {
+        throw EtcdError.TOO_MANY_REQUESTS.exception();
+      }
+      setDeadline();
+      listener = method.open(this);
+      exchange.setAwaitingRequest(!method.descriptor().isClientStreaming());
+    });
     return new Events();
   }
 

@@ -231,17 +231,15 @@ final class AuthService {
     return backend
         .asRoot(from)
         .thenApply(access -> access.state().getUsersList().stream().map(User::getName).toList())
-        .thenApply(
-            names ->
-                UsersResponse.newBuilder().setHeader(backend.header()).addAllUsers(names).build());
+        .thenApply(names ->
+            UsersResponse.newBuilder().setHeader(backend.header()).addAllUsers(names).build());
   }
 
   private CompletableFuture<RolesResponse> roles(Origin from) {
     return backend
         .asRoot(from)
-        .thenApply(
-            access ->
-                roleNames(access.state().getRolesList().stream().map(Role::getName).toList()));
+        .thenApply(access ->
+            roleNames(access.state().getRolesList().stream().map(Role::getName).toList()));
   }
 
   private RolesResponse roleNames(List<String> names) {

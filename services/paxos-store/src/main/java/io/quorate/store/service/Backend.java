@@ -191,12 +191,11 @@ public final class Backend {
   /** The current users and roles, if the caller has the role {@code root} by them. */
   CompletableFuture<Access> asRoot(Origin from) {
     return keys(from, false)
-        .thenApply(
-            _ -> {
-              Access access = access();
-              access.rightsOf(from.caller()).requireRoot();
-              return access;
-            });
+        .thenApply(_ -> {
+          Access access = access();
+          access.rightsOf(from.caller()).requireRoot();
+          return access;
+        });
   }
 
   /** Runs a command through the log, and gives its response, whose type the prototype has. */
@@ -229,12 +228,11 @@ public final class Backend {
             ? group.propose(command)
             : longCommands.propose(from, command);
     var _ =
-        result.whenComplete(
-            (_, thrown) -> {
-              if (thrown != null) {
-                failedCommands.increment();
-              }
-            });
+        result.whenComplete((_, thrown) -> {
+          if (thrown != null) {
+            failedCommands.increment();
+          }
+        });
     return result;
   }
 

@@ -31,11 +31,10 @@ public final class CallCounts implements Consumer<RpcCall> {
                     new AtomicLong(), new AtomicLongArray(Code.values().length), new Durations()));
     counts.started().incrementAndGet();
     long startNs = System.nanoTime();
-    call.whenClosed(
-        () -> {
-          counts.durations().add(System.nanoTime() - startNs);
-          counts.ended().incrementAndGet(call.outcome().number());
-        });
+    call.whenClosed(() -> {
+      counts.durations().add(System.nanoTime() - startNs);
+      counts.ended().incrementAndGet(call.outcome().number());
+    });
   }
 
   /** A live view of the methods that have been called. */

@@ -59,12 +59,11 @@ final class ClusterService {
   private CompletableFuture<MembersResponse> members(Origin from) {
     return backend
         .await(from, group.report())
-        .thenApply(
-            report ->
-                MembersResponse.newBuilder()
-                    .setHeader(backend.header())
-                    .addAllMembers(report.members().stream().map(this::describe).toList())
-                    .build());
+        .thenApply(report ->
+            MembersResponse.newBuilder()
+                .setHeader(backend.header())
+                .addAllMembers(report.members().stream().map(this::describe).toList())
+                .build());
   }
 
   /** A member that has never run has no name, by which clients know that it has not started. */
@@ -84,13 +83,12 @@ final class ClusterService {
   private CompletableFuture<MemberAddResponse> add(Origin from, MemberAddRequest request) {
     Address address = address(request.getPeerURLsList());
     return reportForRoot(from)
-        .thenCompose(
-            report -> {
-              requireUnused(address, 0, report);
-              StoreCommand.Builder reserve =
-                  StoreCommand.newBuilder().setReserveMemberId(report.members().getLast().id());
-              return backend.propose(from, reserve, MemberAddResponse.getDefaultInstance());
-            })
+        .thenCompose(report -> {
+          requireUnused(address, 0, report);
+          StoreCommand.Builder reserve =
+              StoreCommand.newBuilder().setReserveMemberId(report.members().getLast().id());
+          return backend.propose(from, reserve, MemberAddResponse.getDefaultInstance());
+        })
         .thenCompose(reserved -> add(from, (int) reserved.getMember().getID(), address, request));
   }
 
@@ -105,26 +103,24 @@ final class ClusterService {
     return backend
         .await(from, group.addLearner(id, address.toString()))
         .thenCompose(_ -> request.getIsLearner() ? members(from) : makeVoter(from, id))
-        .thenApply(
-            all ->
-                MemberAddResponse.newBuilder()
-                    .setHeader(all.getHeader())
-                    .setMember(added)
-                    .addAllMembers(all.getMembersList())
-                    .build());
+        .thenApply(all ->
+            MemberAddResponse.newBuilder()
+                .setHeader(all.getHeader())
+                .setMember(added)
+                .addAllMembers(all.getMembersList())
+                .build());
   }
 
   /** If the group refuses another voter, no learner is left behind. */
   private CompletableFuture<MembersResponse> makeVoter(Origin from, int id) {
     CompletableFuture<Void> promotion = group.promote(id);
     return begun(from, promotion)
-        .exceptionallyCompose(
-            failure ->
-                isInvalid(promotion)
-                    ? backend
-                        .await(from, group.remove(id))
-                        .thenCompose(_ -> CompletableFuture.failedFuture(failure))
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            isInvalid(promotion)
+                ? backend
+                    .await(from, group.remove(id))
+                    .thenCompose(_ -> CompletableFuture.failedFuture(failure))
+                : CompletableFuture.failedFuture(failure));
   }
 
   private static boolean isInvalid(CompletableFuture<?> change) {
@@ -137,11 +133,8 @@ final class ClusterService {
   private CompletableFuture<MembersResponse> begun(Origin from, CompletableFuture<Void> change) {
     return backend
         .tick(from.executor())
-        .thenCompose(
-            _ ->
-                change.isDone()
-                    ? backend.await(from, change)
-                    : CompletableFuture.completedFuture(null))
+        .thenCompose(_ ->
+            change.isDone() ? backend.await(from, change) : CompletableFuture.completedFuture(null))
         .thenCompose(_ -> members(from));
   }
 
@@ -176,25 +169,23 @@ final class ClusterService {
   private CompletableFuture<MembersResponse> update(Origin from, MemberRequest request) {
     Address address = address(request.getPeerURLsList());
     return reportForRoot(from)
-        .thenCompose(
-            report -> {
-              GroupReport.Member member = find(request.getID(), report);
-              requireUnused(address, member.id(), report);
-              return member.role() == GroupReport.Role.LEARNER
-                  ? moveLearner(from, member.id(), address.toString())
-                  : begun(from, group.add(member.id(), address.toString()));
-            });
+        .thenCompose(report -> {
+          GroupReport.Member member = find(request.getID(), report);
+          requireUnused(address, member.id(), report);
+          return member.role() == GroupReport.Role.LEARNER
+              ? moveLearner(from, member.id(), address.toString())
+              : begun(from, group.add(member.id(), address.toString()));
+        });
   }
 
   /** A new voter looks like a learner until it has caught up, but the group knows what it is. */
   private CompletableFuture<MembersResponse> moveLearner(Origin from, int id, String address) {
     CompletableFuture<Void> change = group.addLearner(id, address);
     return begun(from, change)
-        .exceptionallyCompose(
-            failure ->
-                isInvalid(change)
-                    ? begun(from, group.add(id, address))
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            isInvalid(change)
+                ? begun(from, group.add(id, address))
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<GroupReport> reportForRoot(Origin from) {
@@ -210,10 +201,9 @@ final class ClusterService {
 
   private void requireUnused(Address address, int except, GroupReport report) {
     if (report.members().stream()
-        .anyMatch(
-            each ->
-                each.id() != except
-                    && each.address().map(peerUrls::shown).equals(Optional.of(address)))) {
+        .anyMatch(each ->
+            each.id() != except
+                && each.address().map(peerUrls::shown).equals(Optional.of(address)))) {
       throw EtcdError.PEER_URL_EXISTS.exception();
     }
   }

@@ -45,16 +45,15 @@ public final class Compactor {
     var _ =
         CompletableFuture.completedFuture(request)
             .thenCompose(each -> services.kv().compact(Origin.local(Runnable::run), each))
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    LOG.info("compacted the history before revision {}", revision);
-                  } else if (services.backend().machine().keys().compacted() < revision) {
-                    LOG.warn(
-                        "cannot compact at revision {}, and will try again: {}",
-                        revision,
-                        failure.getMessage());
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                LOG.info("compacted the history before revision {}", revision);
+              } else if (services.backend().machine().keys().compacted() < revision) {
+                LOG.warn(
+                    "cannot compact at revision {}, and will try again: {}",
+                    revision,
+                    failure.getMessage());
+              }
+            });
   }
 }

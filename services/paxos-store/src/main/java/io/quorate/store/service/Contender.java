@@ -136,13 +136,12 @@ final class Contender {
         services
             .kv()
             .txn(Origin.local(Runnable::run), deleting(place))
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure != null && attempts > 1) {
-                    Runnable again = () -> withdraw(place, attempts - 1);
-                    var _ = call.executor().schedule(again, 1, TimeUnit.SECONDS);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure != null && attempts > 1) {
+                Runnable again = () -> withdraw(place, attempts - 1);
+                var _ = call.executor().schedule(again, 1, TimeUnit.SECONDS);
+              }
+            });
   }
 
   /** Deletes the key, unless it has been created anew. */

@@ -104,25 +104,23 @@ final class ElectionService {
 
   private CompletableFuture<LeaderResponse> leader(Origin from, LeaderRequest request) {
     return readable(from, request.getName())
-        .thenApply(
-            keys -> {
-              KeyVersion leader = leaderOf(request.getName(), keys, keys.revision());
-              if (leader == null) {
-                throw EtcdError.ELECTION_NO_LEADER.exception();
-              }
-              return announcing(leader, keys.revision());
-            });
+        .thenApply(keys -> {
+          KeyVersion leader = leaderOf(request.getName(), keys, keys.revision());
+          if (leader == null) {
+            throw EtcdError.ELECTION_NO_LEADER.exception();
+          }
+          return announcing(leader, keys.revision());
+        });
   }
 
   private CompletableFuture<Keyspace> readable(Origin from, ByteString name) {
     Backend backend = services.backend();
     return backend
         .keys(from, false)
-        .thenApply(
-            keys -> {
-              backend.rightsOf(from).requireRead(Contender.keysOf(name));
-              return keys;
-            });
+        .thenApply(keys -> {
+          backend.rightsOf(from).requireRead(Contender.keysOf(name));
+          return keys;
+        });
   }
 
   private static @Nullable KeyVersion leaderOf(ByteString name, Keyspace keys, long revision) {

@@ -40,13 +40,12 @@ public final class Gathering {
     found
         .filter(members -> !members.isAlone())
         .filter(members -> members.self() != node.id() || node.autoCreate())
-        .ifPresent(
-            members -> {
-              throw BadFile.whole(
-                  node.data().toString(),
-                  "it was restored as one of the members " + members.all(),
-                  "start it with --name and --listen-peer-urls");
-            });
+        .ifPresent(members -> {
+          throw BadFile.whole(
+              node.data().toString(),
+              "it was restored as one of the members " + members.all(),
+              "start it with --name and --listen-peer-urls");
+        });
     return found.map(members -> new Gathering(members, node.data()));
   }
 
@@ -73,13 +72,12 @@ public final class Gathering {
         backend
             .group()
             .add(id, members.member(id).address().toString())
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure instanceof RefusedException refusal
-                      && refusal.reason() == RefusedException.Reason.INVALID_CHANGE) {
-                    backend.failure().complete(refusal.getMessage());
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure instanceof RefusedException refusal
+                  && refusal.reason() == RefusedException.Reason.INVALID_CHANGE) {
+                backend.failure().complete(refusal.getMessage());
+              }
+            });
   }
 
   private synchronized void onStatus(Backend backend, GroupStatus status) {

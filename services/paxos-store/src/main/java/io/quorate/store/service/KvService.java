@@ -57,14 +57,13 @@ public final class KvService {
     Requests.check(request);
     return backend
         .keys(from, request.getSerializable())
-        .thenCompose(
-            keys -> {
-              backend.rightsOf(from).check(request);
-              RangeQuery query = new RangeQuery(keys, request);
-              return query.isLarge()
-                  ? CompletableFuture.supplyAsync(() -> from.ifWaiting(() -> reply(query)), readers)
-                  : CompletableFuture.completedFuture(reply(query));
-            });
+        .thenCompose(keys -> {
+          backend.rightsOf(from).check(request);
+          RangeQuery query = new RangeQuery(keys, request);
+          return query.isLarge()
+              ? CompletableFuture.supplyAsync(() -> from.ifWaiting(() -> reply(query)), readers)
+              : CompletableFuture.completedFuture(reply(query));
+        });
   }
 
   private Reply reply(RangeQuery query) {

@@ -80,12 +80,10 @@ final class LongCommands {
 
   private CompletableFuture<byte[]> begin(byte[] command) {
     outdated(group.status(), machine.cluster())
-        .ifPresent(
-            member -> {
-              throw Code.FAILED_PRECONDITION.with(
-                  "a write of more than 2 MiB needs a newer version at the member "
-                      + member.getName());
-            });
+        .ifPresent(member -> {
+          throw Code.FAILED_PRECONDITION.with(
+              "a write of more than 2 MiB needs a newer version at the member " + member.getName());
+        });
     return sendFrom(0, ThreadLocalRandom.current().nextLong(), command);
   }
 
@@ -93,10 +91,9 @@ final class LongCommands {
     int next = offset + CommandParts.PART_BYTES;
     return group
         .propose(CommandParts.encode(self, id, command, offset))
-        .thenCompose(
-            result ->
-                next < command.length && result[0] == Code.OK.number()
-                    ? sendFrom(next, id, command)
-                    : CompletableFuture.completedFuture(result));
+        .thenCompose(result ->
+            next < command.length && result[0] == Code.OK.number()
+                ? sendFrom(next, id, command)
+                : CompletableFuture.completedFuture(result));
   }
 }

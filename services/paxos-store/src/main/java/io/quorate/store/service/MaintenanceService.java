@@ -101,12 +101,11 @@ final class MaintenanceService {
     }
     return backend
         .keys(from, false)
-        .thenApply(
-            _ ->
-                AlarmResponse.newBuilder()
-                    .setHeader(backend.header())
-                    .addAllAlarms(alarms(request.getAlarm()))
-                    .build());
+        .thenApply(_ ->
+            AlarmResponse.newBuilder()
+                .setHeader(backend.header())
+                .addAllAlarms(alarms(request.getAlarm()))
+                .build());
   }
 
   private List<AlarmMember> alarms(AlarmType type) {

@@ -36,11 +36,10 @@ final class SnapshotCall implements RpcCall.Listener<EmptyRequest> {
     this.backend = backend;
     this.snapshots = snapshots;
     this.call = call;
-    call.whenClosed(
-        () -> {
-          isClosed = true;
-          mayWrite.release();
-        });
+    call.whenClosed(() -> {
+      isClosed = true;
+      mayWrite.release();
+    });
   }
 
   @Override

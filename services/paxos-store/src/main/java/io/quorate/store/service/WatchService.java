@@ -83,12 +83,11 @@ public final class WatchService {
                   progressMs,
                   progressMs,
                   TimeUnit.MILLISECONDS);
-      call.whenClosed(
-          () -> {
-            timer.cancel(false);
-            session.close();
-            countWatches();
-          });
+      call.whenClosed(() -> {
+        timer.cancel(false);
+        session.close();
+        countWatches();
+      });
     }
 
     private void send(WatchResponse head, List<Event> events) {

@@ -177,14 +177,13 @@ public record StoreContents(StoreMachine machine, long slot, long timeMs) {
   /** Through a pipe, so that a large state needs no second copy in memory or on a disk. */
   private static InputStream piped(Consumer<OutputStream> writer) throws IOException {
     Pipe pipe = Pipe.open();
-    Thread.startVirtualThread(
-        () -> {
-          try (OutputStream out = new BufferedOutputStream(Channels.newOutputStream(pipe.sink()))) {
-            writer.accept(out);
-          } catch (IOException | UncheckedIOException | BadFile _) {
-            // The reader has given up, or finds the stream cut short, and reports that.
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try (OutputStream out = new BufferedOutputStream(Channels.newOutputStream(pipe.sink()))) {
+        writer.accept(out);
+      } catch (IOException | UncheckedIOException | BadFile _) {
+        // The reader has given up, or finds the stream cut short, and reports that.
+      }
+    });
     return Channels.newInputStream(pipe.source());
   }
 }

@@ -89,14 +89,13 @@ public final class Watchers {
       }
     }
     Arrays.sort(changed, Arrays::compareUnsigned);
-    byRange.forEach(
-        (range, watches) -> {
-          int found = Arrays.binarySearch(changed, range.start(), Arrays::compareUnsigned);
-          int first = found >= 0 ? found : -found - 1;
-          if (first < changed.length && !range.endsBefore(changed[first])) {
-            wake(watches, from);
-          }
-        });
+    byRange.forEach((range, watches) -> {
+      int found = Arrays.binarySearch(changed, range.start(), Arrays::compareUnsigned);
+      int first = found >= 0 ? found : -found - 1;
+      if (first < changed.length && !range.endsBefore(changed[first])) {
+        wake(watches, from);
+      }
+    });
   }
 
   private void wake(Set<Watch> watches, long from) {

@@ -45,11 +45,9 @@ final class BesideEtcdTest {
     try (Program _ = Program.start(folder, command);
         Store store = Store.open(StoreConfig.temporary())) {
       Gateway etcd = new Gateway("http://" + ports.getFirst(), List.of());
-      eventually(
-          () ->
-              assertThatCode(
-                      () -> assertThat(etcd.post("kv/range", "{'key':<a>}")).startsWith("200"))
-                  .doesNotThrowAnyException());
+      eventually(() ->
+          assertThatCode(() -> assertThat(etcd.post("kv/range", "{'key':<a>}")).startsWith("200"))
+              .doesNotThrowAnyException());
       compare(etcd, Gateway.of(store));
     }
   }

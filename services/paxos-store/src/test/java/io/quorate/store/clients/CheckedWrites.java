@@ -74,11 +74,10 @@ final class CheckedWrites {
     Value value = new Value(++written, length);
     return store
         .put(bytes(PREFIX + key), ByteSequence.from(content(value)), WITH_PREVIOUS)
-        .handle(
-            (done, failure) ->
-                failure == null
-                    ? confirmed(key, value, done.hasPrevKv() ? done.getPrevKv() : null)
-                    : failed(key, value, Status.fromThrowable(failure)));
+        .handle((done, failure) ->
+            failure == null
+                ? confirmed(key, value, done.hasPrevKv() ? done.getPrevKv() : null)
+                : failed(key, value, Status.fromThrowable(failure)));
   }
 
   private byte[] content(Value value) {

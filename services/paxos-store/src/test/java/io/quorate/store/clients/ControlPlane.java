@@ -172,14 +172,13 @@ final class ControlPlane implements AutoCloseable {
   void start(int host) throws Exception {
     Program member = new Program(folder, Objects.requireNonNull(commands.get(host)));
     members.put(host, member);
-    eventually(
-        () -> {
-          if (!member.isRunning()) {
-            throw new IllegalStateException(member.errors());
-          }
-          assertThatCode(() -> assertThat(probe(host, "/readyz")).startsWith("200"))
-              .doesNotThrowAnyException();
-        });
+    eventually(() -> {
+      if (!member.isRunning()) {
+        throw new IllegalStateException(member.errors());
+      }
+      assertThatCode(() -> assertThat(probe(host, "/readyz")).startsWith("200"))
+          .doesNotThrowAnyException();
+    });
   }
 
   private String probe(int host, String page) {
@@ -199,14 +198,13 @@ final class ControlPlane implements AutoCloseable {
   /** The host of the member that leads. */
   int leader() throws Exception {
     List<Integer> leaders = new ArrayList<>();
-    eventually(
-        () -> {
-          leaders.clear();
-          HOSTS.stream()
-              .filter(host -> meter(host, "etcd_server_is_leader") == 1)
-              .forEach(leaders::add);
-          assertThat(leaders).hasSize(1);
-        });
+    eventually(() -> {
+      leaders.clear();
+      HOSTS.stream()
+          .filter(host -> meter(host, "etcd_server_is_leader") == 1)
+          .forEach(leaders::add);
+      assertThat(leaders).hasSize(1);
+    });
     return leaders.getFirst();
   }
 

@@ -159,9 +159,8 @@ class EtcdctlTest {
 
     assertThat(all.run("move-leader " + to))
         .isEqualTo("Leadership transferred from " + from + " to " + to);
-    eventually(
-        () ->
-            assertThat(all.field("Leader", "endpoint status")).isEqualTo(to + " " + to + " " + to));
+    eventually(() ->
+        assertThat(all.field("Leader", "endpoint status")).isEqualTo(to + " " + to + " " + to));
     assertThat(all.error("move-leader 9")).contains("etcdserver: bad leader transferee");
   }
 

@@ -161,15 +161,13 @@ class KubernetesTest {
     StringBuilder objects = new StringBuilder();
     for (String kind : List.of("ConfigMap", "Secret")) {
       names(round)
-          .forEach(
-              name ->
-                  objects.append(
-                      "---\n{apiVersion: v1, kind: %s, metadata: {name: %s, labels: {round: r%d}}}\n"
-                          .formatted(kind, name, round)));
+          .forEach(name ->
+              objects.append(
+                  "---\n{apiVersion: v1, kind: %s, metadata: {name: %s, labels: {round: r%d}}}\n"
+                      .formatted(kind, name, round)));
     }
-    eventually(
-        () ->
-            kubectl("apply -n test --validate=false -f -").reading(objects.toString()).succeeds());
+    eventually(() ->
+        kubectl("apply -n test --validate=false -f -").reading(objects.toString()).succeeds());
     return events("ADDED", round);
   }
 

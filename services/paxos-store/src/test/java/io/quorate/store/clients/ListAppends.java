@@ -70,13 +70,12 @@ final class ListAppends {
             .toArray()) {
       steps.add(new Step(key, random.nextBoolean() ? 0 : elements.incrementAndGet()));
     }
-    record(
-        () ->
-            history.invoke(
-                process,
-                "txn",
-                steps.stream().map(step -> step.recorded(null)).toList(),
-                System.nanoTime()));
+    record(() ->
+        history.invoke(
+            process,
+            "txn",
+            steps.stream().map(step -> step.recorded(null)).toList(),
+            System.nanoTime()));
     try {
       List<GetResponse> reads = commit(kv, steps);
       if (reads == null) {

@@ -51,16 +51,15 @@ final class Load implements AutoCloseable {
       start(id, clients.get(id - 1));
     }
     writers.add(repeat(() -> isWriting, this::compact));
-    watchers.forEach(
-        each -> {
-          var _ =
-              repeat(
-                  () -> !threads.isShutdown(),
-                  () -> {
-                    each.follow(clients);
-                    Thread.sleep(50);
-                  });
-        });
+    watchers.forEach(each -> {
+      var _ =
+          repeat(
+              () -> !threads.isShutdown(),
+              () -> {
+                each.follow(clients);
+                Thread.sleep(50);
+              });
+    });
   }
 
   private void start(int id, Client client) {
@@ -75,17 +74,16 @@ final class Load implements AutoCloseable {
 
   /** Faults fail requests, so only other exceptions end it. */
   private Future<?> repeat(BooleanSupplier goesOn, Eventually.Check action) {
-    return threads.submit(
-        () -> {
-          while (goesOn.getAsBoolean()) {
-            try {
-              action.run();
-            } catch (ExecutionException | TimeoutException _) {
-              Thread.sleep(100);
-            }
-          }
-          return null;
-        });
+    return threads.submit(() -> {
+      while (goesOn.getAsBoolean()) {
+        try {
+          action.run();
+        } catch (ExecutionException | TimeoutException _) {
+          Thread.sleep(100);
+        }
+      }
+      return null;
+    });
   }
 
   private void transact(int id, int process, Random random) throws InterruptedException {
@@ -175,11 +173,10 @@ final class Load implements AutoCloseable {
   private void assertNoLeaseEndedEarly(Map<String, Long> deletedAtNs) {
     assertThat(renewedAtNs)
         .isNotEmpty()
-        .allSatisfy(
-            (key, calledAtNs) ->
-                assertThat(deletedAtNs.get(key))
-                    .as(key)
-                    .isGreaterThanOrEqualTo(calledAtNs + SECONDS.toNanos(TTL_SECONDS)));
+        .allSatisfy((key, calledAtNs) ->
+            assertThat(deletedAtNs.get(key))
+                .as(key)
+                .isGreaterThanOrEqualTo(calledAtNs + SECONDS.toNanos(TTL_SECONDS)));
   }
 
   private void assertEqualKeys(long revision) throws Exception {

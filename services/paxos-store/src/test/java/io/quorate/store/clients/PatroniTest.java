@@ -42,10 +42,8 @@ class PatroniTest {
         Patroni first = start(0, store)) {
       eventually(() -> sql(0, "create table if not exists ports as select 'one' as name"));
       try (Patroni _ = start(1, store)) {
-        eventually(
-            () ->
-                assertThat(sql(1, "select name, pg_is_in_recovery() from ports"))
-                    .isEqualTo("one|t"));
+        eventually(() ->
+            assertThat(sql(1, "select name, pg_is_in_recovery() from ports")).isEqualTo("one|t"));
         assertThat(primary(store)).isEqualTo("node0");
 
         first.kill();

@@ -71,12 +71,11 @@ class ProcessFaultsTest {
         Load load = new Load(store)) {
       Etcdctl.of(folder, store.endpoints()).run("move-leader 1");
       load.awaitCommits(ALL);
-      eventually(
-          () -> {
-            fill(disk.resolve("ballast"));
-            growLog(store.endpoint(2));
-            assertThat(store.status(1)).contains("leader=0", "the disk has no room for the log");
-          });
+      eventually(() -> {
+        fill(disk.resolve("ballast"));
+        growLog(store.endpoint(2));
+        assertThat(store.status(1)).contains("leader=0", "the disk has no room for the log");
+      });
       load.awaitCommits(allBut(1));
       load.awaitWatchers(2);
       assertThat(Etcdctl.of(folder, store.endpoint(1)).error("put /refused 1"))

@@ -90,9 +90,8 @@ final class RudeClient implements AutoCloseable {
     header(head, "content-type", "application/grpc");
     frame(out, HEADERS, END_HEADERS, stream, head);
     ByteBuf body = Unpooled.buffer();
-    requests.forEach(
-        each ->
-            body.writeByte(0).writeInt(each.getSerializedSize()).writeBytes(each.toByteArray()));
+    requests.forEach(each ->
+        body.writeByte(0).writeInt(each.getSerializedSize()).writeBytes(each.toByteArray()));
     body.writerIndex(body.writerIndex() - withheld);
     while (body.isReadable()) {
       frame(out, DATA, 0, stream, body.readSlice(Math.min(FRAME_BYTES_MAX, body.readableBytes())));

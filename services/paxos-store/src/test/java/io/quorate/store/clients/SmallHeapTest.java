@@ -112,10 +112,8 @@ final class SmallHeapTest {
   }
 
   private static void awaitLargePut(KV store) throws Exception {
-    eventually(
-        () ->
-            assertThat(catchThrowable(store.put(bytes("/long"), zeros(1_400 << 10))::join))
-                .isNull());
+    eventually(() ->
+        assertThat(catchThrowable(store.put(bytes("/long"), zeros(1_400 << 10))::join)).isNull());
   }
 
   /**

@@ -137,21 +137,20 @@ final class StoreProcesses implements AutoCloseable {
     Set<Integer> running = new TreeSet<>(members.keySet());
     running.removeAll(paused);
     Set<Integer> leaders = new TreeSet<>();
-    eventually(
-        () -> {
-          leaders.clear();
-          for (int id : running) {
-            assertThat(member(id).isRunning()).as(member(id).errors()).isTrue();
-            leaders.add(
-                LEADER
-                    .matcher(status(id))
-                    .results()
-                    .map(found -> Integer.valueOf(found.group(1)))
-                    .findFirst()
-                    .orElse(0));
-          }
-          assertThat(leaders).as("leaders in %s", folder).hasSize(1).isSubsetOf(running);
-        });
+    eventually(() -> {
+      leaders.clear();
+      for (int id : running) {
+        assertThat(member(id).isRunning()).as(member(id).errors()).isTrue();
+        leaders.add(
+            LEADER
+                .matcher(status(id))
+                .results()
+                .map(found -> Integer.valueOf(found.group(1)))
+                .findFirst()
+                .orElse(0));
+      }
+      assertThat(leaders).as("leaders in %s", folder).hasSize(1).isSubsetOf(running);
+    });
     return leaders.iterator().next();
   }
 

@@ -285,9 +285,8 @@ final class GrpcTest {
   @Test
   void unfinishedRequestsMayHoldOnlySoMuchMemory() throws InterruptedException {
     List<Client> calls =
-        Stream.generate(
-                () ->
-                    new Client(RANGE, true).send(range(2_000_000, 0).writerIndex(1_999_000), false))
+        Stream.generate(() ->
+                new Client(RANGE, true).send(range(2_000_000, 0).writerIndex(1_999_000), false))
             .limit(40)
             .toList();
 

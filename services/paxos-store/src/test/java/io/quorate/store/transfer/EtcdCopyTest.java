@@ -91,11 +91,10 @@ final class EtcdCopyTest {
   void theCopyIsOfOneRevisionAndKeysOfAnEndedLeaseSoonGo(@TempDir Path data) throws IOException {
     List<StoreEntry> before = source.list("").join().entries();
     EtcdCopy copy =
-        copy(
-            () -> {
-              source.commit(new StoreTransaction().delete("key-39").put("new", VALUE)).join();
-              source.revoke(lease).join();
-            });
+        copy(() -> {
+          source.commit(new StoreTransaction().delete("key-39").put("new", VALUE)).join();
+          source.revoke(lease).join();
+        });
     assertThat(copy.laterRevisions()).isEqualTo(2);
     assertThat(copy.contents().keys()).isEqualTo(before.size());
 

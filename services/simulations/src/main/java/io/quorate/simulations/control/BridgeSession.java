@@ -72,11 +72,10 @@ final class BridgeSession implements SwitchConnection {
 
   void greet(SwitchRecord described) {
     List<InterfaceRecord> interfaces = bridge.datapath.interfaces();
-    atBridge.send(
-        () -> {
-          atController.onClose(this::closed);
-          core.connected(this, described, interfaces);
-        });
+    atBridge.send(() -> {
+      atController.onClose(this::closed);
+      core.connected(this, described, interfaces);
+    });
   }
 
   void interfaceChanged(String name, @Nullable InterfaceRecord changed) {
@@ -165,9 +164,8 @@ final class BridgeSession implements SwitchConnection {
   @Override
   public CompletableFuture<Entries> read(Entries expected) {
     return call(this::dump)
-        .thenApply(
-            entries ->
-                entries.orElseThrow(() -> new IllegalStateException("it has another master")));
+        .thenApply(entries ->
+            entries.orElseThrow(() -> new IllegalStateException("it has another master")));
   }
 
   @Override
@@ -181,20 +179,20 @@ final class BridgeSession implements SwitchConnection {
   }
 
   private CompletableFuture<Void> asMaster(Runnable change) {
-    return call(() -> {
-          if (role == OpenFlowRole.SLAVE) {
-            scope.count(Figure.FENCED);
-          } else {
-            change.run();
-          }
-          return role != OpenFlowRole.SLAVE;
-        })
-        .thenAccept(
-            isDone -> {
-              if (!isDone) {
-                throw new IllegalStateException("the switch refuses a slave");
+    return call(
+            () -> {
+              if (role == OpenFlowRole.SLAVE) {
+                scope.count(Figure.FENCED);
+              } else {
+                change.run();
               }
-            });
+              return role != OpenFlowRole.SLAVE;
+            })
+        .thenAccept(isDone -> {
+          if (!isDone) {
+            throw new IllegalStateException("the switch refuses a slave");
+          }
+        });
   }
 
   @Override
@@ -213,23 +211,21 @@ final class BridgeSession implements SwitchConnection {
   }
 
   private void unlessSlave(Runnable action) {
-    atController.send(
-        () -> {
-          if (role != OpenFlowRole.SLAVE) {
-            action.run();
-          }
-        });
+    atController.send(() -> {
+      if (role != OpenFlowRole.SLAVE) {
+        action.run();
+      }
+    });
   }
 
   private <T> CompletableFuture<T> call(Supplier<T> request) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     unanswered.removeIf(CompletableFuture::isDone);
     unanswered.add(answer);
-    atController.send(
-        () -> {
-          T value = request.get();
-          atBridge.send(() -> answer.complete(value));
-        });
+    atController.send(() -> {
+      T value = request.get();
+      atBridge.send(() -> answer.complete(value));
+    });
     if (!atController.isOpen()) {
       failAll();
     }

@@ -27,14 +27,13 @@ final class CommitLog {
     commits.add(commit);
     commit
         .writes()
-        .forEach(
-            (key, json) -> {
-              if (json != null && JsonText.parse(json) instanceof Map<?, ?> fields) {
-                objects.put(key, new StoredObject(key.substring(key.indexOf('/') + 1), fields));
-              } else {
-                objects.remove(key);
-              }
-            });
+        .forEach((key, json) -> {
+          if (json != null && JsonText.parse(json) instanceof Map<?, ?> fields) {
+            objects.put(key, new StoredObject(key.substring(key.indexOf('/') + 1), fields));
+          } else {
+            objects.remove(key);
+          }
+        });
     listeners.forEach(listener -> listener.accept(commit));
   }
 

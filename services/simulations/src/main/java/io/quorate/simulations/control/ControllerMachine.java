@@ -109,14 +109,13 @@ final class ControllerMachine implements DaemonFaults {
     }
     unanswered.removeIf(CompletableFuture::isDone);
     unanswered.add(answer);
-    process.loop.execute(
-        () -> {
-          var _ =
-              process
-                  .api
-                  .handle(ApiRequest.of(method, path, body))
-                  .whenComplete((response, failure) -> answer.complete(read(response, failure)));
-        });
+    process.loop.execute(() -> {
+      var _ =
+          process
+              .api
+              .handle(ApiRequest.of(method, path, body))
+              .whenComplete((response, failure) -> answer.complete(read(response, failure)));
+    });
   }
 
   private ApiCalls.Answer read(ApiResponse response, @Nullable Throwable failure) {

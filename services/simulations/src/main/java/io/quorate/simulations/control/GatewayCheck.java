@@ -58,11 +58,10 @@ final class GatewayCheck {
 
   void start() {
     poll();
-    log.watch(
-        _ ->
-            wasFencedEarly |=
-                faults.mayMoveEarly(scope.nowNs())
-                    && !log.where("watches", "standing", "FENCED").isEmpty());
+    log.watch(_ ->
+        wasFencedEarly |=
+            faults.mayMoveEarly(scope.nowNs())
+                && !log.where("watches", "standing", "FENCED").isEmpty());
     faults.cut.ifPresent(cut -> scope.simulator.at(cut.atNs(), () -> expectMoves(cut)));
   }
 
@@ -78,13 +77,9 @@ final class GatewayCheck {
   private List<BridgeMachine> answering(StoredObject port) {
     int address = Ipv4Address.parse(port.objects("fixed_ips").getFirst().text("ip_address"));
     return bridges.stream()
-        .filter(
-            bridge ->
-                bridge
-                    .datapath
-                    .answersTo(Arp.request(PhysicalNetwork.OUTSIDE_MAC, 0, address))
-                    .stream()
-                    .anyMatch(frame -> Ethernet.source(frame) == macOf(port)))
+        .filter(bridge ->
+            bridge.datapath.answersTo(Arp.request(PhysicalNetwork.OUTSIDE_MAC, 0, address)).stream()
+                .anyMatch(frame -> Ethernet.source(frame) == macOf(port)))
         .toList();
   }
 
@@ -144,11 +139,10 @@ final class GatewayCheck {
   }
 
   private void excuseGuestsOn(String bridge) {
-    leaving.removeIf(
-        gateway ->
-            log.where("bindings", "switch", bridge).stream()
-                .flatMap(binding -> log.find("ports", binding.id()).stream())
-                .anyMatch(port -> isBehind(gateway, port)));
+    leaving.removeIf(gateway ->
+        log.where("bindings", "switch", bridge).stream()
+            .flatMap(binding -> log.find("ports", binding.id()).stream())
+            .anyMatch(port -> isBehind(gateway, port)));
   }
 
   private boolean isBehind(StoredObject gateway, StoredObject guest) {
@@ -206,13 +200,12 @@ final class GatewayCheck {
     return physical
         .placeOf(macOf(port))
         .filter(place -> !place.name.equals(stored) && !wasFencedEarly)
-        .flatMap(
-            place ->
-                differs(
-                    ControlInvariant.MOVE_ANNOUNCED,
-                    "%s is on %s, but the physical network sends its frames to %s",
-                    routerOf(port),
-                    stored,
-                    place));
+        .flatMap(place ->
+            differs(
+                ControlInvariant.MOVE_ANNOUNCED,
+                "%s is on %s, but the physical network sends its frames to %s",
+                routerOf(port),
+                stored,
+                place));
   }
 }

@@ -42,20 +42,18 @@ final class GatewayFaults {
             .toList();
     this.soundUntilNs =
         faults.stream()
-            .filter(
-                each ->
-                    new RoleChoices(fabric, each.fault())
-                        .reach().stream().anyMatch(fault -> mayHarmTunnels(fault, roles)))
+            .filter(each ->
+                new RoleChoices(fabric, each.fault())
+                    .reach().stream().anyMatch(fault -> mayHarmTunnels(fault, roles)))
             .mapToLong(GatewayFaults::earliestNs)
             .min()
             .orElse(Long.MAX_VALUE);
     this.fastClocks =
         faults.stream()
-            .filter(
-                each ->
-                    each.fault() instanceof Fault.ClockRate(String node, double rate)
-                        && MachineRoles.names(roles.controllers()).contains(node)
-                        && rate * TunnelWatch.MISSES > TunnelWatch.MISSES + 1)
+            .filter(each ->
+                each.fault() instanceof Fault.ClockRate(String node, double rate)
+                    && MachineRoles.names(roles.controllers()).contains(node)
+                    && rate * TunnelWatch.MISSES > TunnelWatch.MISSES + 1)
             .toList();
     long nextNs = faults.size() > 1 ? Math.min(endNs, earliestNs(faults.get(1))) : endNs;
     this.cut =

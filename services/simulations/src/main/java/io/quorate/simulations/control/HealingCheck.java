@@ -104,9 +104,8 @@ final class HealingCheck {
     Invariant status = ControlInvariant.STATUS_TRUE;
     return missing(actual, stored)
         .flatMap(each -> differs(status, "the store lacks %s", each))
-        .or(
-            () ->
-                missing(stored, actual).flatMap(each -> differs(status, "no switch has %s", each)));
+        .or(() ->
+            missing(stored, actual).flatMap(each -> differs(status, "no switch has %s", each)));
   }
 
   private Optional<Difference> wrongFlows() {
@@ -118,10 +117,9 @@ final class HealingCheck {
       Optional<Difference> difference =
           missing(wanted, installed)
               .flatMap(each -> differs(flows, "%s lacks %s", bridge, each))
-              .or(
-                  () ->
-                      missing(installed, wanted)
-                          .flatMap(each -> differs(flows, "%s still has %s", bridge, each)));
+              .or(() ->
+                  missing(installed, wanted)
+                      .flatMap(each -> differs(flows, "%s still has %s", bridge, each)));
       if (difference.isPresent()) {
         return difference;
       }

@@ -45,12 +45,11 @@ final class StoreConnection implements ControlStore {
   @Override
   public CompletableFuture<ControlStore.Contents> read() {
     return ask(member -> member.range(LAYOUT.rangeOfAll()))
-        .thenApply(
-            response -> {
-              ControlStore.Contents contents = LAYOUT.contents(response.getKvsList());
-              nodeRevisions.put(contents.revision(), response.getHeader().getRevision());
-              return contents;
-            });
+        .thenApply(response -> {
+          ControlStore.Contents contents = LAYOUT.contents(response.getKvsList());
+          nodeRevisions.put(contents.revision(), response.getHeader().getRevision());
+          return contents;
+        });
   }
 
   @Override
@@ -62,38 +61,33 @@ final class StoreConnection implements ControlStore {
   @Override
   public CompletableFuture<Optional<String>> get(String key) {
     return ask(member -> member.range(LAYOUT.rangeOf(key)))
-        .thenApply(
-            found ->
-                found.getKvsList().stream()
-                    .findFirst()
-                    .map(each -> each.getValue().toStringUtf8()));
+        .thenApply(found ->
+            found.getKvsList().stream().findFirst().map(each -> each.getValue().toStringUtf8()));
   }
 
   @Override
   public CompletableFuture<Boolean> commit(Commit commit) {
     return ask(member -> member.txn(LAYOUT.transaction(commit)))
-        .thenApply(
-            response -> {
-              scope.count(Figure.COMMIT_CONFLICTS, response.getSucceeded() ? 0 : 1);
-              return response.getSucceeded();
-            });
+        .thenApply(response -> {
+          scope.count(Figure.COMMIT_CONFLICTS, response.getSucceeded() ? 0 : 1);
+          return response.getSucceeded();
+        });
   }
 
   @Override
   public CompletableFuture<List<Commit>> watch(long after) {
     WatchCreateRequest request = LAYOUT.watchAfter(requireNonNull(nodeRevisions.get(after)));
     return this.<WatchResponse>call(member -> member.firstChanges(request))
-        .thenApply(
-            response -> {
-              List<Commit> commits = LAYOUT.commits(after, response.getEventsList());
-              if (commits.isEmpty()) {
-                scope.count(Figure.WATCHES_COMPACTED);
-              } else {
-                long last = response.getEventsList().getLast().getKv().getModRevision();
-                nodeRevisions.put(commits.getLast().revision(), last);
-              }
-              return commits;
-            });
+        .thenApply(response -> {
+          List<Commit> commits = LAYOUT.commits(after, response.getEventsList());
+          if (commits.isEmpty()) {
+            scope.count(Figure.WATCHES_COMPACTED);
+          } else {
+            long last = response.getEventsList().getLast().getKv().getModRevision();
+            nodeRevisions.put(commits.getLast().revision(), last);
+          }
+          return commits;
+        });
   }
 
   /** A call with a timeout. */
@@ -122,20 +116,18 @@ final class StoreConnection implements ControlStore {
     }
     Session used = session;
     Streams.End far = used.end.peer();
-    used.end.send(
-        () -> {
-          var _ =
-              request
-                  .apply(used.member)
-                  .whenComplete(
-                      (value, failure) -> {
-                        if (failure == null) {
-                          far.send(() -> answer.complete(value));
-                        } else {
-                          far.close();
-                        }
-                      });
-        });
+    used.end.send(() -> {
+      var _ =
+          request
+              .apply(used.member)
+              .whenComplete((value, failure) -> {
+                if (failure == null) {
+                  far.send(() -> answer.complete(value));
+                } else {
+                  far.close();
+                }
+              });
+    });
     return answer;
   }
 

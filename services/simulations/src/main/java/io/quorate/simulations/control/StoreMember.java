@@ -76,12 +76,11 @@ final class StoreMember implements NodeProgram.Server {
     return services
         .kv()
         .range(origin, request)
-        .thenApply(
-            reply -> {
-              RangeResponse.Builder response = ((RangeResponse) reply.head()).toBuilder();
-              reply.items().forEach(each -> response.addKvs((KeyValue) each));
-              return response.build();
-            });
+        .thenApply(reply -> {
+          RangeResponse.Builder response = ((RangeResponse) reply.head()).toBuilder();
+          reply.items().forEach(each -> response.addKvs((KeyValue) each));
+          return response.build();
+        });
   }
 
   CompletableFuture<TxnResponse> txn(TxnRequest request) {

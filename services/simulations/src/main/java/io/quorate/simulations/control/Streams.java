@@ -114,13 +114,12 @@ final class Streams {
       End to = peer();
       while (sent - undelivered.size() < upTo) {
         Runnable message = undelivered.remove();
-        to.party.loop.execute(
-            () -> {
-              if (to.isOpen) {
-                to.heardNs = simulator.nowNs();
-                message.run();
-              }
-            });
+        to.party.loop.execute(() -> {
+          if (to.isOpen) {
+            to.heardNs = simulator.nowNs();
+            message.run();
+          }
+        });
       }
     }
 

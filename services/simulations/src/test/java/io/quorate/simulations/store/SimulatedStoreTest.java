@@ -33,14 +33,13 @@ final class SimulatedStoreTest {
 
   @Test
   void inNodes() {
-    campaign(
-        seed -> {
-          StoreInNodes store = new StoreInNodes(seed);
-          check(seed, StoreTrial.run(store));
-          count("expired leases", store.log().expiries());
-          store.watching().forEach(each -> count("events", each.events()));
-          store.watching().forEach(each -> count("compacted watches", each.compactions()));
-        });
+    campaign(seed -> {
+      StoreInNodes store = new StoreInNodes(seed);
+      check(seed, StoreTrial.run(store));
+      count("expired leases", store.log().expiries());
+      store.watching().forEach(each -> count("events", each.events()));
+      store.watching().forEach(each -> count("compacted watches", each.compactions()));
+    });
   }
 
   @Test
