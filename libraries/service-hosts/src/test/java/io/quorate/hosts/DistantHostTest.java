@@ -6,6 +6,7 @@ import io.quorate.hosts.driver.RequestId;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,6 +87,28 @@ final class DistantHostTest {
 
     assertThat(rack.server("h3").handled).hasSize(REQUESTS);
     rack.assertAllInStep();
+  }
+
+  @Test
+  void theLostReplyToACopyIsNotReplacedByTheRefusalOfALaterCopy() {
+    Rack rack = new Rack("majority", _ -> refusingOlderRequests()).started();
+    IntStream.rangeClosed(1, 3).forEach(number -> rack.ask("me " + number + " put"));
+    rack.server("h3").loses = text -> text.equals("me 4 ok");
+
+    Stream.of("me 4 put", "me 5 put", "me 4 put").forEach(rack::send);
+    rack.run(5_000);
+
+    assertThat(rack.server("h3").starts).isOne();
+    rack.assertAllInStep();
+  }
+
+  private static Function<String, List<String>> refusingOlderRequests() {
+    int[] newest = {0};
+    return request -> {
+      int number = Integer.parseInt(request.split(" ", -1)[1]);
+      newest[0] = Math.max(newest[0], number);
+      return List.of(request.replace("put", number < newest[0] ? "stale" : "ok"));
+    };
   }
 
   @Test

@@ -49,6 +49,18 @@ final class MessageIds {
     return id == NONE ? RequestId.FIRST_TWO_BYTES.hash(payload) : id;
   }
 
+  /** Hashes the word {@code CLIENT} of the built-in protocol; otherwise {@link #NONE}. */
+  static long builtInClient(byte[] payload) {
+    if (ofBuiltIn(payload) == NONE) {
+      return NONE;
+    }
+    long name = 0;
+    for (int at = 0; payload[at] != ' '; at++) {
+      name = name * 257 + Byte.toUnsignedInt(payload[at]);
+    }
+    return name & Long.MAX_VALUE;
+  }
+
   /** Hashes the words {@code CLIENT NUMBER} of the built-in protocol; otherwise {@link #NONE}. */
   static long ofBuiltIn(byte[] payload) {
     long name = 0;

@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain SentRequest#isUnsure uncertain}. The audit then blames the host for a differing
  * datagram only if no late reply can explain the difference.
  *
- * <p>The built-in protocol gives every copy of a request the same reply. So copies need not wait,
- * and take the replies in turn. Otherwise each retry would cost a distant host a round trip.
+ * <p>The built-in protocol gives the copies of a request the same reply, until their client's next
+ * request makes further copies stale. So the copies of one such <em>series</em> need not wait, and
+ * take the replies in turn. Otherwise each retry would cost a distant host a round trip.
  */
 final class ReplyMatcher {
 
@@ -75,6 +76,9 @@ final class ReplyMatcher {
 
   private final Map<Long, Client> clients = new LinkedHashMap<>();
   private final Map<Key, SentRequest> latestWithId = new LinkedHashMap<>();
+
+  /** By the hash of a client's name in the built-in protocol. */
+  private final Map<Long, SentRequest> latestOfName = new LinkedHashMap<>();
 
   /** The latest requests, and older ones without a reply; oldest first. */
   private final ArrayDeque<SentRequest> recent = new ArrayDeque<>();
@@ -130,11 +134,21 @@ final class ReplyMatcher {
     return hasIds() && isOpenCopy(rival, next);
   }
 
-  private boolean isOpenCopy(SentRequest earlier, Request request) {
-    return isDue(earlier)
-        && registers.get(HAS_LONG_REPLIES) == 0
-        && Arrays.equals(earlier.request.payload(), request.payload())
-        && MessageIds.ofBuiltIn(request.payload()) != MessageIds.NONE;
+  private boolean isOpenCopy(SentRequest earlier, Request next) {
+    return isOpenIn(seriesOf(next), earlier);
+  }
+
+  private boolean isOpenIn(long series, SentRequest sent) {
+    return sent.series == series && isDue(sent) && registers.get(HAS_LONG_REPLIES) == 0;
+  }
+
+  /** The number of the first request in the series that this one continues or begins. */
+  private long seriesOf(Request next) {
+    long name = MessageIds.builtInClient(next.payload());
+    SentRequest before = name == MessageIds.NONE ? null : latestOfName.get(name);
+    return before != null && Arrays.equals(before.request.payload(), next.payload())
+        ? before.series
+        : next.number();
   }
 
   /** True for a socket that only writes, whose requests need not wait for each other. */
@@ -173,6 +187,8 @@ final class ReplyMatcher {
       sent.followsCopy |= isOpenCopy(rival, request);
       sent.doubtfulNs = sharesReplies(rival, request) ? rival.doubtfulNs : doubtfulNs(rival);
     }
+    sent.series = seriesOf(request);
+    latestOfName.put(MessageIds.builtInClient(request.payload()), sent);
     Client client = clients.computeIfAbsent(request.socket(), _ -> new Client(sent));
     client.latest = sent;
     client.remembered++;
@@ -209,6 +225,7 @@ final class ReplyMatcher {
 
   private void drop(SentRequest sent) {
     Request request = sent.request;
+    latestOfName.remove(MessageIds.builtInClient(request.payload()), sent);
     latestWithId.remove(key(request.socket(), request.payload()), sent);
     Client client = Objects.requireNonNull(clients.get(request.socket()));
     client.unanswered.remove(sent);
@@ -222,6 +239,7 @@ final class ReplyMatcher {
   void clear() {
     clients.clear();
     latestWithId.clear();
+    latestOfName.clear();
     recent.clear();
     overdue.clear();
     overdueBytes = 0;
@@ -324,7 +342,7 @@ final class ReplyMatcher {
   private SentRequest oldestCopy(Client client, SentRequest latest) {
     return latest.followsCopy
         ? client.unanswered.stream()
-            .filter(each -> isOpenCopy(each, latest.request))
+            .filter(each -> isOpenIn(latest.series, each))
             .findFirst()
             .orElse(latest)
         : latest;

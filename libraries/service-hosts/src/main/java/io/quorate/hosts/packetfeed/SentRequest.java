@@ -28,6 +28,9 @@ final class SentRequest {
   /** True if it was sent while an equal request of the built-in protocol had no reply yet. */
   boolean followsCopy;
 
+  /** The number of the first of the copies that must get the same reply; otherwise its own. */
+  long series;
+
   /** True while later requests wait until this request's reply has been verified. */
   boolean isAwaited;
 
