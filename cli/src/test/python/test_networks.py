@@ -214,12 +214,9 @@ class NoOptions(Network):
         self.verdict()
 
     def test_no_forwarding(self):
-        # These switches wait for a controller, so no server gets an answer to its ARP request for the client.
+        # These switches wait for a controller, so only Quorate answers a server's ARP request for the client.
         self.mn("linear,3", "ovs,datapath=user")
-        result = command("attach", "--mininet", "--duration", "500ms")
-        self.assertEqual(result.returncode, 1, result.stdout + result.stderr)
-        self.assertRegex(result.stdout, r"longest wait +unknown, with 2 requests open at the end")
-        self.assertNotIn("all answered", result.stdout)
+        self.verdict()
 
     def test_linuxrouter(self):
         self.example("linuxrouter.py")

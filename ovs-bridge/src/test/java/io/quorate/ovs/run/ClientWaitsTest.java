@@ -25,11 +25,24 @@ final class ClientWaitsTest {
     history.ok(0, 1, 4_100 * MS);
     FaultSchedule faults =
         new FaultSchedule(List.of(new TimedFault(1_000 * MS, 3_000 * MS, fault)));
+    return textOf(faults, history);
+  }
+
+  private static String textOf(FaultSchedule faults, HistoryRecorder history) {
     return ClientWaits.text(
         FabricFile.read(Path.of(System.getProperty("quorate.root"), "fabrics/wan-three-kv.yaml")),
         Workload.DEFAULT,
         faults,
         history.history());
+  }
+
+  @Test
+  void theWaitOfAnOpenRequestIsUnknown() {
+    HistoryRecorder history = new HistoryRecorder();
+    history.invoke(0, "read", null, MS);
+
+    assertThat(textOf(FaultSchedule.NONE, history))
+        .isEqualTo("unknown, with 1 request open at the end");
   }
 
   @Test
