@@ -29,9 +29,11 @@ public final class Lint {
           "-Xmaxerrs",
           "1000");
 
+  /** The check that is off would demand Guava's types wherever a method may return List.of(). */
   private static final String ERROR_PRONE =
       "-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR"
           + " -Xep:DefaultCharset:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate"
+          + " -Xep:MixedMutabilityReturnType:OFF"
           + " -XepOpt:NullAway:AssertsEnabled=true"
           + " -XepOpt:NullAway:KnownInitializers=io.quorate.spi.OrderingProtocol.start,"
           + "io.quorate.spi.TimedService.start";

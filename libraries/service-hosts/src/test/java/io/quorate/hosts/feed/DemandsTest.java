@@ -10,6 +10,7 @@ import io.quorate.hosts.log.Request;
 import io.quorate.hosts.log.View;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** When the replay of host 0 may get a request, and which reply it must give. */
@@ -62,7 +63,7 @@ final class DemandsTest {
   }
 
   /** Host 2 has not voted on the request, but votes again in a later view. */
-  private static ReplyDigest demandedAfterALaterView(RequestId ids, ReplyDigest ofHost0) {
+  private static ReplyDigest demandedAfterALaterView(@Nullable RequestId ids, ReplyDigest ofHost0) {
     Bench member = new Bench("S1", "majority", false, ids);
     Demands demands = new Demands(member.seat());
     member.logs("first");
