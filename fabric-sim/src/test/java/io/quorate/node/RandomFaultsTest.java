@@ -37,7 +37,7 @@ final class RandomFaultsTest {
   private final Map<String, CompletableFuture<byte[]>> commands = new LinkedHashMap<>();
 
   /** Each read, with the highest position that had been answered when it began. */
-  private final Map<CompletableFuture<byte[]>, Integer> reads = new LinkedHashMap<>();
+  private final List<Map.Entry<CompletableFuture<byte[]>, Integer>> reads = new ArrayList<>();
 
   /** By node, the method of its machine that throws. */
   private final Map<Integer, String> failingMethods = new TreeMap<>();
@@ -136,7 +136,7 @@ final class RandomFaultsTest {
               answered = Math.max(answered, Integer.parseInt(text(result)));
               return result;
             }));
-    reads.put(cluster.group(anyMember()).read(bytes("")), answered);
+    reads.add(Map.entry(cluster.group(anyMember()).read(bytes("")), answered));
   }
 
   private static byte[] payload(String command) {
@@ -215,7 +215,9 @@ final class RandomFaultsTest {
         assertThat(text(outcome.join())).isEqualTo(Integer.toString(journal.indexOf(command) + 1));
       }
     });
-    reads.forEach((read, atLeast) -> {
+    reads.forEach(each -> {
+      CompletableFuture<byte[]> read = each.getKey();
+      int atLeast = each.getValue();
       if (read.state() == Future.State.SUCCESS) {
         assertThat(String.join(" ", journal)).startsWith(text(read.join()));
         assertThat(text(read.join())).startsWith(String.join(" ", journal.subList(0, atLeast)));

@@ -38,17 +38,17 @@ final class RecordFile implements AutoCloseable {
 
   /** What was durable; the end that a crash has torn is cut off. */
   Recovered read() throws IOException {
-    switch (LogReader.read(0, Files.readAllBytes(path))) {
+    return switch (LogReader.read(0, Files.readAllBytes(path))) {
       case LogReader.Intact(Recovered recovered, long sound, int _) -> {
         file.truncate(sound);
         file.force(false); // A killed process may have left the last records unsynced.
         end = sound;
-        return recovered;
+        yield recovered;
       }
       case LogReader.Damaged(long at, String why) ->
           throw new IOException(
               path + " is damaged at byte " + at + ", and not to be used: " + why);
-    }
+    };
   }
 
   /** Returns when every record among the effects is durable. */

@@ -9,8 +9,8 @@ import io.quorate.fabric.switchcontrol.FlowReconciler;
 import io.quorate.openflow.SwitchFlow;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.wire.EtherType;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -23,8 +23,7 @@ import java.util.stream.Stream;
  */
 public record Claims(int group, int table, long cookie) {
 
-  private static final int TIMEOUT_S =
-      (int) TimeUnit.NANOSECONDS.toSeconds(FlowReconciler.CLAIM_NS);
+  private static final int TIMEOUT_S = (int) Duration.ofNanos(FlowReconciler.CLAIM_NS).toSeconds();
 
   /** True for a claim in any group. */
   public static boolean isClaim(SwitchFlow flow) {

@@ -58,12 +58,12 @@ public final class DataMounts {
       Path target = each.in(runDirectory);
       RunFiles.makeOpen(source);
       RunFiles.makeOpen(target);
-      if (each == RunFile.SERVERS) {
-        cleanServers(source);
-      } else if (each == RunFile.HOSTS) {
-        FileTrees.deleteExcept(source, List.of(source));
-      } else if (each == RunFile.KEPT) {
-        Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rwx------"));
+      switch (each) {
+        case SERVERS -> cleanServers(source);
+        case HOSTS -> FileTrees.deleteExcept(source, List.of(source));
+        case KEPT ->
+            Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rwx------"));
+        default -> {}
       }
       new Shell(runDirectory).run("mount", "--bind", source.toString(), target.toString());
     }

@@ -195,33 +195,31 @@ final class FlowCheck {
   }
 
   private Match learnPart(LearnTemplate.Part part, Match learned) {
-    switch (part) {
+    return switch (part) {
       case LearnTemplate.Part.MatchFrame(Subfield to, Subfield from) -> {
         learnNeeds(from.field(), match);
         learnNeeds(to.field(), learned);
-        return learned;
+        yield learned;
       }
       case LearnTemplate.Part.MatchValue(Subfield to, long value) -> {
         learnNeeds(to.field(), learned);
-        return learned.with(to.field(), value << to.from(), to.mask());
+        yield learned.with(to.field(), value << to.from(), to.mask());
       }
       case LearnTemplate.Part.LoadFrame(Subfield from, Subfield to) -> {
         learnNeeds(from.field(), match);
         learnNeeds(to.field(), learned);
-        return learned;
+        yield learned;
       }
       case LearnTemplate.Part.LoadValue(long _, Subfield to) -> {
         learnNeeds(to.field(), learned);
-        return learned;
+        yield learned;
       }
-      case LearnTemplate.Part.OnFin _ -> {
-        return learned;
-      }
+      case LearnTemplate.Part.OnFin _ -> learned;
       case LearnTemplate.Part.OutputFrame(Subfield from) -> {
         learnNeeds(from.field(), match);
-        return learned;
+        yield learned;
       }
-    }
+    };
   }
 
   private static void learnNeeds(Field field, Match frames) {

@@ -302,12 +302,12 @@ public final class Journal {
   public @Nullable Recovered read() {
     long durableBefore = disk.durable();
     byte[] bytes = disk.read();
-    switch (LogReader.read(disk.start(), bytes, disk.salt())) {
+    return switch (LogReader.read(disk.start(), bytes, disk.salt())) {
       case LogReader.Intact(Recovered _, long sound, int _) when sound < durableBefore -> {
         damage =
             "the log is intact up to byte %s, but was durable up to byte %s"
                 .formatted(sound, durableBefore);
-        return null;
+        yield null;
       }
       case LogReader.Intact(Recovered recovered, long sound, int torn) -> {
         damage = "";
@@ -318,13 +318,13 @@ public final class Journal {
         end = sound;
         durable = sound;
         full = false;
-        return recovered;
+        yield recovered;
       }
       case LogReader.Damaged(long at, String why) -> {
         damage = "the log is damaged at byte " + at + ": " + why;
-        return null;
+        yield null;
       }
-    }
+    };
   }
 
   /**
