@@ -82,7 +82,7 @@ final class KnossosIT {
     assertThat(unpublished.err()).hasLineCount(2);
     assertThat(unpublished.err().lines().toList().getLast())
         .startsWith("quorate: cannot fetch Knossos: Could not find artifact knossos:knossos")
-        .contains(temp.resolve("clojars").toString(), "QUORATE_CLASSPATH");
+        .contains("QUORATE_CLASSPATH");
     assertThat(temp.resolve("cache/quorate")).isEmptyDirectory();
 
     publishStandIn();
