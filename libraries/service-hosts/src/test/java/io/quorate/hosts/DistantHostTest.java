@@ -89,6 +89,22 @@ final class DistantHostTest {
     rack.assertAllInStep();
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {0, DISTANCE_MS})
+  void aSlowServerGetsFewRequestsTogetherThatCameOneByOne(long distanceMs) {
+    Rack rack = new Rack("majority", DistantHostTest::builtIn).started();
+    sendsEach(rack, 1, number -> "me " + number + " put");
+    Server slow = rack.server("h3");
+    slow.stepNs = 2 * Rack.MS;
+    slow.delayNs = distanceMs * Rack.MS;
+
+    slow.restart();
+    slow.queued = 0;
+    rack.runUntil(() -> slow.handled.size() == REQUESTS);
+
+    assertThat(slow.queued).isLessThan(REQUESTS / 4);
+  }
+
   @Test
   void theLostReplyToACopyIsNotReplacedByTheRefusalOfALaterCopy() {
     Rack rack = new Rack("majority", _ -> refusingOlderRequests()).started();

@@ -93,6 +93,9 @@ final class Server {
 
   long starts = 1;
 
+  /** How many requests have arrived while it was busy. */
+  int queued;
+
   private long sent;
   private long probes;
   private long arrivalNs;
@@ -209,6 +212,7 @@ final class Server {
     }
     byte[] whole = rack.whole(fragments, frame);
     if (whole != null && socket != 0 && !loses.test(payload(whole))) {
+      queued += isBusy ? 1 : 0;
       queue.add(whole);
       if (queue.size() > 256) {
         throw new AssertionError("the socket of " + host.name() + " overflows");

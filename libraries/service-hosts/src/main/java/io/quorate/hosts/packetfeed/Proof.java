@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a host which is sent old requests repeats every reply that clients got for them. Two
- * requests are in flight together only if they overlapped when the clients sent them. A distant
- * host would never catch up at that pace, so it gets more at once if its replies have ids.
+ * requests are in flight together only if they overlapped when the clients sent them. If replies
+ * have ids, a distant host gets further ones at a {@link ReplayPace}.
  *
  * <p>Every missing reply is a failure, whatever the cause.
  */
@@ -25,9 +25,6 @@ final class Proof {
 
   /** When a failed replay is retried, a reply that was slow originally gets this many timeouts. */
   private static final int SLOW_WAITS = 10;
-
-  /** A host is distant if none of its replies has come sooner. */
-  private static final long DISTANT_NS = Site.MS;
 
   /** A recorded reply that the server has yet to repeat. */
   private static final class Expected {
@@ -69,8 +66,7 @@ final class Proof {
   /** Oldest first. */
   private final ArrayDeque<Expected> expected = new ArrayDeque<>();
 
-  /** The shortest time that the host has taken for a reply; the longest before the first. */
-  private long fastestNs = Long.MAX_VALUE;
+  private ReplayPace pace = new ReplayPace();
 
   Proof(Feed feed, LostDatagrams losses) {
     this.site = feed.site;
@@ -82,7 +78,7 @@ final class Proof {
 
   void forget() {
     expected.clear();
-    fastestNs = Long.MAX_VALUE;
+    pace = new ReplayPace();
     datagrams.clear();
     demands.fetch.forget();
   }
@@ -99,17 +95,24 @@ final class Proof {
   long allowsNs(Request request, boolean hasIds) {
     long number = request.number();
     boolean isSlow = demands.isSlowAt(number);
-    boolean isPaced = !hasIds || fastestNs < DISTANT_NS || fastestNs == Long.MAX_VALUE;
+    long gapNs = hasIds ? pace.gapNs() : ReplayPace.IN_TURN;
+    boolean isPaced = gapNs == ReplayPace.IN_TURN;
+    long spacedNs = site.nowNs();
     for (Expected each : expected) {
       boolean setsPace = isSlow || (each.digest.isLate() ? each.digest.overlap() == 0 : isPaced);
       if (each.sent.isAwaited && setsPace && !each.overlaps(number)) {
         return Long.MAX_VALUE;
       }
+      if (each.sent.isAwaited && !isPaced && !each.overlaps(number)) {
+        spacedNs = Math.max(spacedNs, each.sent.sentNs + gapNs);
+      }
       if (isSlow && site.nowNs() < each.sent.sentNs + site.patienceNs) {
         return each.sent.sentNs + site.patienceNs;
       }
     }
-    return expected.size() == EXPECTED_MAX ? Long.MAX_VALUE : demands.knownNs(request);
+    return expected.size() == EXPECTED_MAX
+        ? Long.MAX_VALUE
+        : Math.max(spacedNs, demands.knownNs(request));
   }
 
   void sent(SentRequest sent) {
@@ -130,7 +133,9 @@ final class Proof {
   /** Checks a datagram, which seems to answer {@code sent}, against the expected replies. */
   void replied(SentRequest sent, byte[] datagram) {
     int hash = ReplyDigest.hash(datagram);
-    fastestNs = Math.min(fastestNs, site.nowNs() - sent.sentNs);
+    if (sent.datagrams == 1 && site.nowNs() - sent.sentNs < SentRequest.LATE_NS) {
+      pace.replied(sent.sentNs, site.nowNs());
+    }
     datagrams.add(sent, hash, feed.lastSent(), oldestOpen());
     for (Iterator<Expected> all = expected.iterator(); all.hasNext(); ) {
       Expected each = all.next();

@@ -8,7 +8,7 @@ import io.quorate.hosts.site.Site;
 final class SentRequest {
 
   /** A server that takes longer for a reply has probably put it off on purpose. */
-  private static final long LATE_NS = 500 * Site.MS;
+  static final long LATE_NS = 500 * Site.MS;
 
   final Request request;
   final long sentNs;
