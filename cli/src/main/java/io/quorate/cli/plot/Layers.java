@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** A plot's curves as the layers and scales of Lets-Plot. */
 final class Layers {
   private static final int NAME_CHARS = 52;
+  private static final int LINE_CHARS_MAX = 30;
 
   /**
    * Okabe and Ito's palette for colour-blind readers, and grey. Neighbours also differ in
@@ -176,8 +177,14 @@ final class Layers {
   /** The names in the legend. Lets-Plot leaves too little room after each for a wide typeface. */
   List<String> labels() {
     return plot.names().stream()
-        .map(each -> each.isBlank() ? "" : Texts.wrapped(each, NAME_CHARS) + GAP)
+        .map(each -> each.isBlank() ? "" : label(Texts.wrapped(each, NAME_CHARS)))
         .toList();
+  }
+
+  /** Lets-Plot breaks a single line that is too long anywhere, but leaves several lines alone. */
+  private static String label(String name) {
+    boolean isTooLong = !name.contains("\n") && name.length() + GAP.length() > LINE_CHARS_MAX;
+    return name + (isTooLong ? "\n" : "") + GAP;
   }
 
   private static Map<String, Object> asGiven(String aesthetic) {

@@ -41,6 +41,9 @@ final class Samples {
             linear("x"),
             linear("y"),
             List.of(curve("交换机".repeat(20), 1, 1))));
+    all.put(
+        "named",
+        plot(linear("x"), linear("y"), curve("org.example.paxos.Sequencer in switches", 1, 1)));
     all.put("markup", markup());
     all.put("empty", plot(linear("x"), log("y")));
     all.put("one", plot(log("x"), linear("y"), curve("only", 4, 0.3)));
