@@ -19,7 +19,11 @@ final class BareServers {
    */
   static String forwarding(String fabric) {
     StringBuilder text =
-        new StringBuilder(fabric.replace("heartbeat: 10 ticks", "heartbeat: 500 ticks"));
+        new StringBuilder(
+            fabric
+                .replace("tick: 1ms", "tick: 20ms")
+                .replaceFirst("(?m)^  election: .*", "  election: 60..120 ticks")
+                .replaceFirst("(?m)^bfd: .*", ""));
     text.append("\nflows:\n");
     String flow = "  - add-flow %s priority=350,in_port=%s,dl_type=%s,actions=goto_table:2\n";
     for (int i = 1; i <= 3; i++) {

@@ -2,7 +2,6 @@ package io.quorate.bench.live;
 
 import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.topology.Wait;
-import java.util.Map;
 
 /**
  * A service with its clients. Its fabric is paused except while it is measured.
@@ -32,8 +31,26 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients, boolean use
     }
   }
 
-  /** One interval under load; {@code cpuUs} is what all processes spent on an answer. */
-  record Reading(double perSecond, double p50Us, double meanUs, double p99Us, double cpuUs) {}
+  /**
+   * One interval under load.
+   *
+   * @param busy the machine and the fabric
+   * @param clients how many processors the clients' thread kept busy; most forwarding, and much of
+   *     the fast path, happens in its system calls
+   */
+  record Reading(
+      double perSecond,
+      double p50Us,
+      double meanUs,
+      double p99Us,
+      ProcessorUse.Busy busy,
+      double clients) {
+
+    /** The processor time of an answer, if so many processors were busy. */
+    double usOf(double processors) {
+      return 1e6 * processors / perSecond;
+    }
+  }
 
   /** Loads the service with many clients, one, and many again, each until it is warm. */
   void warmUp() {
@@ -51,20 +68,18 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients, boolean use
   }
 
   private boolean isCompiling() {
-    long beforeNs = ProcessCpuTime.ofCompilers(testbed.live);
+    long beforeNs = ProcessorUse.ofCompilers(testbed.live);
     Wait.sleep(1_000);
-    return ProcessCpuTime.ofCompilers(testbed.live) - beforeNs > COMPILING_MAX * 1e9;
+    return ProcessorUse.ofCompilers(testbed.live) - beforeNs > COMPILING_MAX * 1e9;
   }
 
   Reading measure(Clients load) {
     begin(load);
-    Map<String, Long> cpuBefore = ProcessCpuTime.by(testbed.live);
+    ProcessorUse use = ProcessorUse.of(testbed.live);
     var _ = clients.figures();
     Wait.sleep(MEASURE_MS);
     LoadGenerator.Figures seen = clients.figures();
-    long cpuNs =
-        ProcessCpuTime.since(cpuBefore, testbed.live).values().stream()
-            .reduce(seen.cpuNs(), Long::sum);
+    ProcessorUse.Busy busy = use.busy();
     if (usesGroup && !testbed.areHostsInStep()) {
       throw new IllegalStateException(title + " has lost a host: " + testbed.statuses());
     }
@@ -74,7 +89,8 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients, boolean use
         seen.latencies().getValueAtPercentile(50) / 1e3,
         seen.latencies().getMean() / 1e3,
         seen.latencies().getValueAtPercentile(99) / 1e3,
-        cpuNs / 1e3 / seen.answered());
+        busy,
+        (double) seen.cpuNs() / seen.ns());
   }
 
   /** The part of the proposals and votes that the kernel sends during one interval. */

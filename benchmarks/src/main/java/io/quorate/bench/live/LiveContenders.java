@@ -5,12 +5,14 @@ import io.quorate.base.disk.UncheckedIo;
 import io.quorate.bench.live.ClientCodec.Server;
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Host;
+import io.quorate.ovs.port.Affinity;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LiveFabric;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,9 @@ final class LiveContenders implements AutoCloseable {
   enum Setup {
     VOLATILE("state machine", "wan-three-kv", "volatile"),
     DURABLE("state machine, durable", "wan-three-kv", "durable"),
+    FIVE_MEMBERS("state machine, five members", "leaf-spine-five-kv", "volatile"),
     THREE_HOSTS("packets, three hosts", "wan-three", "volatile"),
+    DURABLE_THREE_HOSTS("packets, three hosts, durable", "wan-three", "durable"),
     DURABLE_NINE_HOSTS("packets, nine hosts, durable", "wan-three", "durable");
 
     final String title;
@@ -41,6 +45,10 @@ final class LiveContenders implements AutoCloseable {
       this.title = title;
       this.file = file;
       this.durability = durability;
+    }
+
+    private boolean hasThreeHosts() {
+      return this == THREE_HOSTS || this == DURABLE_THREE_HOSTS;
     }
   }
 
@@ -102,33 +110,40 @@ final class LiveContenders implements AutoCloseable {
                 Server.on(firstHost(live), live.fabric().service().udpPort())));
   }
 
-  Entrant memcached(String... options) {
-    return memcached(checkout, options);
-  }
-
-  /** As this checkout runs it. */
-  Entrant memcached(Path by, String... options) {
-    List<String> all = new ArrayList<>(List.of("--server", MEMCACHED + "$SERVICE_PORT"));
-    all.addAll(List.of(options));
+  /** On the hosts of a setup with packets, as a checkout runs it with this option. */
+  Entrant memcached(Path by, Setup setup, String option) {
     return enter(
-        ("memcached, three hosts " + String.join(" ", options)).strip()
+        setup.title.replace("packets", "memcached")
+            + " "
+            + option
             + (by.equals(checkout) ? "" : ", other checkout"),
-        () -> launch(by, text(Setup.THREE_HOSTS), all.toArray(String[]::new)),
+        () -> launch(by, text(setup), "--server", MEMCACHED + "$SERVICE_PORT", option),
         live -> new ClientCodec.Memcached(Server.of(live.fabric().service())));
   }
 
+  /** The unit of speed: one memcached on the last processor, whose clients have the others. */
+  Entrant oneMemcached() {
+    int[] all = Affinity.allowed();
+    Entrant unit = bareMemcached("one memcached", "taskset", "-c", "" + all[all.length - 1]);
+    unit.clients().keepOn(Arrays.copyOf(all, Math.max(1, all.length - 1)));
+    return unit;
+  }
+
+  /** One memcached that Linux may also run on the processor of its clients. */
+  Entrant unpinnedMemcached() {
+    return bareMemcached("one memcached, on any processor");
+  }
+
   /** It has a port of its own, so that nothing of Quorate's watches it. */
-  Entrant unreplicatedMemcached() {
+  private Entrant bareMemcached(String title, String... launcher) {
     return enter(
-        "memcached, unreplicated",
+        title,
         this::forwarding,
         live -> {
           Server server = Server.on(firstHost(live), live.fabric().service().udpPort() + 1);
-          String namespace = "--net=" + live.hostNamespace(firstHost(live).name());
-          var _ =
-              live.startBesideSwitches(
-                  "memcached",
-                  List.of("nsenter", namespace, "sh", "-c", MEMCACHED + server.port()));
+          List<String> command = new ArrayList<>(List.of(launcher));
+          command.addAll(List.of("sh", "-c", MEMCACHED + server.port()));
+          var _ = live.startOn(firstHost(live).name(), "memcached", command);
           return new ClientCodec.Memcached(server);
         });
   }
@@ -170,8 +185,9 @@ final class LiveContenders implements AutoCloseable {
   private String text(Setup setup) {
     return UncheckedIo.get(
             () -> Files.readString(checkout.resolve("fabrics/" + setup.file + ".yaml")))
-        .replaceFirst("(?m)^  durability: .*", "  durability: " + setup.durability)
-        .replaceAll("(\\[h\\d), h\\d, h\\d", setup == Setup.THREE_HOSTS ? "$1" : "$0")
+        .replaceFirst("(?m)^  durability: .*\n", "")
+        .replaceFirst("(?m)^paxos:$", "paxos:\n  durability: " + setup.durability)
+        .replaceAll("(\\[h\\d), h\\d, h\\d", setup.hasThreeHosts() ? "$1" : "$0")
         .replaceFirst("(?m)^  disk: .*\n", "")
         .replaceFirst("(?m)^  election: .*", "  election: 1000..2000 ticks");
   }

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * instead. <i>A sync of three logs</i> is the time of a sync when three files begin theirs
  * together.
  *
+ * <p>The processor time of an answer is given for the whole <i>machine</i>, which must be idle
+ * otherwise; for the fabric's <i>processes</i>; for the <i>busiest</i> of those; and for the thread
+ * of the <i>clients</i>. The kernel forwards a frame in the system call that sends it.
+ *
  * <p>A reading fails unless all service hosts are in step at its end.
  */
 public final class LiveTable {
@@ -36,6 +40,18 @@ public final class LiveTable {
   private static final @Nullable String BESIDE = System.getProperty("bench.beside");
   private static final String ONE_CLIENT = "kv:clients=1,askers=1";
   private static final String MANY_CLIENTS = "kv:clients=64,askers=1,keys=1000,think=0";
+
+  private static final String[] HEADER = {
+    "service: clients",
+    "answers/s",
+    "p50, µs",
+    "mean",
+    "p99",
+    "processor time of an answer, µs: machine",
+    "processes",
+    "busiest",
+    "clients"
+  };
 
   // The columns of the readings
   private static final int RATE = 0;
@@ -53,18 +69,26 @@ public final class LiveTable {
   /** The rows that have been read in this round. */
   private final Set<String> round = new HashSet<>();
 
+  /** The two sides of a ratio take turns at being measured first. */
+  private boolean peerIsFirst;
+
   private final Map<String, Runnable> rows = new LinkedHashMap<>();
 
   private LiveTable(LiveContenders contenders, RedisTable redis) {
     this.contenders = contenders;
     rows.put("shipped", this::shipped);
+    rows.put("default", () -> shipped("wan-three", MANY_CLIENTS));
     rows.put("hosts", this::hosts);
     rows.put("kernel", this::kernel);
     rows.put("durable", this::durable);
     rows.put("packets", this::packets);
     rows.put("nine", this::nineHosts);
-    rows.put("memcached", this::memcached);
-    rows.put("deterministic", this::deterministic);
+    rows.put("unit", () -> compare(contenders.unpinnedMemcached(), contenders.oneMemcached()));
+    rows.put("machine", () -> compare(Setup.VOLATILE, contenders.oneMemcached()));
+    rows.put("machine-five", () -> compare(Setup.FIVE_MEMBERS, contenders.oneMemcached()));
+    rows.put("memcached", () -> memcached(Setup.THREE_HOSTS, "--no-deterministic"));
+    rows.put("memcached-durable", () -> memcached(Setup.DURABLE_THREE_HOSTS, "--no-deterministic"));
+    rows.put("deterministic", () -> memcached(Setup.THREE_HOSTS, "--deterministic"));
     rows.put("redis", redis::round);
   }
 
@@ -105,10 +129,11 @@ public final class LiveTable {
         () -> {
           round.clear();
           chosen.forEach(name -> Objects.requireNonNull(rows.get(name)).run());
+          peerIsFirst = !peerIsFirst;
         });
-    print(shipped, 0, "live run", "answers/s", "p50, µs", "mean, µs", "p99, µs");
+    print(shipped, 0, "live run", "answers/s", "p50, µs", "mean, µs", "p99, µs", "machine, µs");
     Samples byService = readings.sorted(Comparator.comparing(row -> row.split(":", -1)[0]));
-    print(byService, 0, "service: clients", "answers/s", "p50, µs", "mean", "p99", "processor");
+    print(byService, 1, HEADER);
     if (!pairs.isEmpty()) {
       printRatios();
     }
@@ -155,16 +180,28 @@ public final class LiveTable {
     String row = row(entrant.title(), clients);
     if (round.add(row)) {
       Reading got = entrant.measure(clients);
-      readings.add(row, got.perSecond(), got.p50Us(), got.meanUs(), got.p99Us(), got.cpuUs());
+      readings.add(
+          row,
+          got.perSecond(),
+          got.p50Us(),
+          got.meanUs(),
+          got.p99Us(),
+          got.usOf(got.busy().machine()),
+          got.usOf(got.busy().processes()),
+          got.usOf(got.busy().busiest()),
+          got.usOf(got.clients()));
     }
   }
 
   private void compare(Entrant one, Entrant other) {
     pairs.add(List.of(one.title(), other.title()));
     for (Clients clients : List.of(Clients.ONE, Clients.ONE_POLLING, Clients.MANY)) {
-      read(one, clients);
-      read(other, clients);
+      inTurn(one, other).forEach(each -> read(each, clients));
     }
+  }
+
+  private <T> List<T> inTurn(T own, T peer) {
+    return peerIsFirst ? List.of(peer, own) : List.of(own, peer);
   }
 
   /** Compares a fabric with its peer and, given {@code --beside}, with the other checkout's. */
@@ -177,20 +214,34 @@ public final class LiveTable {
 
   private void shipped() {
     for (String fabric : List.of("wan-three", "wan-three-kv")) {
-      ShippedRun one = shipped(ROOT, fabric, ONE_CLIENT, "");
-      if (BESIDE != null) {
-        ShippedRun other = shipped(Path.of(BESIDE), fabric, ONE_CLIENT, ", other checkout");
-        others.add(fabric + ", one client's p50 ÷ other checkout", one.p50Us() / other.p50Us());
-      }
-      var _ = shipped(ROOT, fabric, MANY_CLIENTS, "");
+      shipped(fabric, ONE_CLIENT);
+      shipped(fabric, MANY_CLIENTS);
     }
   }
 
-  private ShippedRun shipped(Path checkout, String fabric, String workload, String remark) {
-    ShippedRun run = ShippedRun.of(checkout, fabric, workload);
-    String row = fabric + " --workload " + workload + remark;
-    shipped.add(row, run.perSecond(), run.p50Us(), run.meanUs(), run.p99Us());
-    return run;
+  /** Runs a shipped fabric, unless this round has; given {@code --beside}, in both checkouts. */
+  private void shipped(String fabric, String workload) {
+    String row = fabric + " --workload " + workload;
+    if (!round.add(row)) {
+      return;
+    }
+    if (BESIDE == null) {
+      shipped(row, ShippedRun.of(ROOT, fabric, workload));
+      return;
+    }
+    String peer = row + ", other checkout";
+    for (String each : inTurn(row, peer)) {
+      shipped(each, ShippedRun.of(each.equals(row) ? ROOT : Path.of(BESIDE), fabric, workload));
+    }
+    boolean isMany = workload.equals(MANY_CLIENTS);
+    int column = isMany ? RATE : P50;
+    others.add(
+        row + (isMany ? ": rate" : ": p50") + " ÷ other checkout",
+        shipped.series(row, column).over(shipped.series(peer, column)).values().getLast());
+  }
+
+  private void shipped(String row, ShippedRun run) {
+    shipped.add(row, run.perSecond(), run.p50Us(), run.meanUs(), run.p99Us(), run.processorUs());
   }
 
   private void hosts() {
@@ -225,18 +276,12 @@ public final class LiveTable {
     compare(contenders.inSwitches(Setup.DURABLE_NINE_HOSTS), contenders.unreplicatedServer());
   }
 
-  private void memcached() {
-    compare(contenders.memcached("--no-deterministic"), contenders.unreplicatedMemcached());
-    compare(contenders.memcached("--deterministic"), contenders.unreplicatedMemcached());
-    compare(contenders.memcached("--deterministic"), contenders.memcached("--no-deterministic"));
-  }
-
-  private void deterministic() {
-    Entrant peer =
-        BESIDE == null
-            ? contenders.memcached("--no-deterministic")
-            : contenders.memcached(Path.of(BESIDE), "--deterministic");
-    compare(contenders.memcached("--deterministic"), peer);
+  private void memcached(Setup setup, String option) {
+    Entrant replicated = contenders.memcached(ROOT, setup, option);
+    compare(replicated, contenders.oneMemcached());
+    if (BESIDE != null) {
+      compare(replicated, contenders.memcached(Path.of(BESIDE), setup, option));
+    }
   }
 
   /** Latency over load. */

@@ -2,6 +2,7 @@ package io.quorate.bench.live;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.switchprogram.SessionId;
+import io.quorate.ovs.port.Affinity;
 import io.quorate.ovs.port.Poller;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.Wait;
@@ -109,6 +110,15 @@ final class LoadGenerator implements AutoCloseable {
       }
       active = next.sessions();
       reset(now);
+    });
+  }
+
+  /** Keeps the clients' thread on these processors. */
+  void keepOn(int... processors) {
+    onThread(() -> {
+      if (!Affinity.keepOn(processors)) {
+        throw new IllegalStateException("the clients cannot choose their processors");
+      }
     });
   }
 

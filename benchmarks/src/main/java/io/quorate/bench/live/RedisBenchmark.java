@@ -97,11 +97,11 @@ final class RedisBenchmark {
 
   private double compilingDuringAllLoads() {
     long startNs = System.nanoTime();
-    long compiledNs = ProcessCpuTime.ofCompilers(testbed.live);
+    long compiledNs = ProcessorUse.ofCompilers(testbed.live);
     for (Load load : Load.values()) {
       var _ = measure(load);
     }
-    compiledNs = ProcessCpuTime.ofCompilers(testbed.live) - compiledNs;
+    compiledNs = ProcessorUse.ofCompilers(testbed.live) - compiledNs;
     return (double) compiledNs / (System.nanoTime() - startNs);
   }
 }

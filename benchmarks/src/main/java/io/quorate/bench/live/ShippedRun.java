@@ -19,8 +19,11 @@ import org.HdrHistogram.Histogram;
  * What the clients of {@code quorate live run} see, with no option but the workload: a shipped
  * fabric, emulated links, recordings, and JVMs that have just started. A run that does not pass its
  * checks ends the benchmark.
+ *
+ * @param processorUs the machine's processor time for the whole command, with its start and its
+ *     checks, divided by the answers
  */
-record ShippedRun(double perSecond, double p50Us, double meanUs, double p99Us) {
+record ShippedRun(double perSecond, double p50Us, double meanUs, double p99Us, double processorUs) {
 
   static ShippedRun of(Path checkout, String fabric, String workload) {
     return UncheckedIo.get(() -> run(checkout, fabric, workload));
@@ -32,14 +35,16 @@ record ShippedRun(double perSecond, double p50Us, double meanUs, double p99Us) {
       Path out = folder.resolve("run");
       String quorate = checkout.resolve("quorate").toString();
       String file = checkout.resolve("fabrics/" + fabric + ".yaml").toString();
+      long beforeNs = ProcessorUse.machineNs();
       Command.run("%s live run %s --workload %s --out %s".formatted(quorate, file, workload, out));
-      return of(HistoryReader.read(out.resolve("history.jsonl")).events());
+      long processorNs = ProcessorUse.machineNs() - beforeNs;
+      return of(HistoryReader.read(out.resolve("history.jsonl")).events(), processorNs);
     } finally {
       FileTrees.delete(folder);
     }
   }
 
-  private static ShippedRun of(List<Event> events) {
+  private static ShippedRun of(List<Event> events, long processorNs) {
     Histogram latencies = new Histogram(3);
     Map<Object, Long> invokedNs = new HashMap<>();
     for (Event event : events) {
@@ -54,6 +59,7 @@ record ShippedRun(double perSecond, double p50Us, double meanUs, double p99Us) {
         1e9 * latencies.getTotalCount() / (events.getLast().timeNs() - events.getFirst().timeNs()),
         latencies.getValueAtPercentile(50) / 1e3,
         latencies.getMean() / 1e3,
-        latencies.getValueAtPercentile(99) / 1e3);
+        latencies.getValueAtPercentile(99) / 1e3,
+        processorNs / 1e3 / latencies.getTotalCount());
   }
 }
