@@ -20,8 +20,8 @@ paxos:
 service: {ip: 10.0.8.100}
 
 hosts:
-  - {client: c1, on: lobby, ip: 10.0.1.21/24, gateway: 10.0.1.1, latency: 400us..900us}
-  - {client: c2, on: lobby, ip: 10.0.1.22/24, gateway: 10.0.1.1, latency: 400us..900us}
+  - {client: c1, on: lobby, ip: 10.0.1.21/24, gateway: 10.0.1.1, latency: 400us..900us in order}
+  - {client: c2, on: lobby, ip: 10.0.1.22/24, gateway: 10.0.1.1, latency: 400us..900us in order}
   - {service-host: s1, on: core, ip: 10.0.8.1}
   - {service-host: s2, on: east, ip: 10.0.8.2}
   - {service-host: s3, on: west, ip: 10.0.8.3}

@@ -32,18 +32,18 @@ hosts:
   - {host: ovs3, on: S3}
 
 links:
-  - {between: [D1, D2], latency: 100us..300us}
-  - {between: [D1, D3], latency: 100us..300us}
-  - {between: [D2, D3], latency: 100us..300us}
+  - {between: [D1, D2], latency: 100us..300us in order}
+  - {between: [D1, D3], latency: 100us..300us in order}
+  - {between: [D2, D3], latency: 100us..300us in order}
   - {between: [D1, back], latency: 100us}
   - {between: [D2, back], latency: 100us}
   - {between: [D3, back], latency: 100us}
-  - {between: [C1, back], latency: 200us..2ms}
-  - {between: [C2, back], latency: 200us..2ms}
-  - {between: [C3, back], latency: 200us..2ms}
-  - {between: [C1, underlay], latency: 200us..2ms}
-  - {between: [C2, underlay], latency: 200us..2ms}
-  - {between: [C3, underlay], latency: 200us..2ms}
+  - {between: [C1, back], latency: 200us..2ms in order}
+  - {between: [C2, back], latency: 200us..2ms in order}
+  - {between: [C3, back], latency: 200us..2ms in order}
+  - {between: [C1, underlay], latency: 200us..2ms in order}
+  - {between: [C2, underlay], latency: 200us..2ms in order}
+  - {between: [C3, underlay], latency: 200us..2ms in order}
   - {between: [S1, underlay], latency: 100us}
   - {between: [S2, underlay], latency: 100us}
   - {between: [S3, underlay], latency: 100us}

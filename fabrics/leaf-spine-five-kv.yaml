@@ -32,14 +32,14 @@ paxos:
 switches: [WAN0, P1, P2, L1, L2, L3]
 
 hosts:
-  - {clients: [c1, c2, c3, c4], on: WAN0, latency: 200us..500us, bandwidth: 1Gbit/s}
+  - {clients: [c1, c2, c3, c4], on: WAN0, latency: 200us..500us in order, bandwidth: 1Gbit/s}
 
 links:
-  - {between: [WAN0, P1], latency: {shape: exponential, mean: 260us, min: 200us}}
-  - {between: [WAN0, P2], latency: {shape: exponential, mean: 260us, min: 200us}, backup: yes}
-  - {between: [L1, P1], latency: 30us..50us, bandwidth: 40Gbit/s}
-  - {between: [L1, P2], latency: 30us..50us, bandwidth: 40Gbit/s}
-  - {between: [L2, P1], latency: 30us..50us, bandwidth: 40Gbit/s}
-  - {between: [L2, P2], latency: 30us..50us, bandwidth: 40Gbit/s}
-  - {between: [L3, P1], latency: 30us..50us, bandwidth: 40Gbit/s}
-  - {between: [L3, P2], latency: 30us..50us, bandwidth: 40Gbit/s}
+  - {between: [WAN0, P1], latency: {shape: exponential, mean: 260us, min: 200us, in-order: yes}}
+  - {between: [WAN0, P2], latency: {shape: exponential, mean: 260us, min: 200us, in-order: yes}, backup: yes}
+  - {between: [L1, P1], latency: 30us..50us in order, bandwidth: 40Gbit/s}
+  - {between: [L1, P2], latency: 30us..50us in order, bandwidth: 40Gbit/s}
+  - {between: [L2, P1], latency: 30us..50us in order, bandwidth: 40Gbit/s}
+  - {between: [L2, P2], latency: 30us..50us in order, bandwidth: 40Gbit/s}
+  - {between: [L3, P1], latency: 30us..50us in order, bandwidth: 40Gbit/s}
+  - {between: [L3, P2], latency: 30us..50us in order, bandwidth: 40Gbit/s}

@@ -29,14 +29,14 @@ paxos:
 switches: [WAN0, S1, S2, V1]
 
 hosts:
-  - {clients: [c1, c2, c3], on: WAN0, latency: 400us..900us, bandwidth: 100Mbit/s}
-  - {service-hosts: [h1, h2], on: S1, latency: 15us..25us}
-  - {service-hosts: [h3, h4], on: S2, latency: 15us..25us}
-  - {service-host: h5, on: V1, latency: 15us..25us}   # any two switches have most of the hosts
+  - {clients: [c1, c2, c3], on: WAN0, latency: 400us..900us in order, bandwidth: 100Mbit/s}
+  - {service-hosts: [h1, h2], on: S1, latency: 15us..25us in order}
+  - {service-hosts: [h3, h4], on: S2, latency: 15us..25us in order}
+  - {service-host: h5, on: V1, latency: 15us..25us in order}   # any two switches have most of the hosts
 
 links:
-  - {between: [WAN0, S1], latency: 300us..450us, bandwidth: 1Gbit/s}
-  - {between: [S1, S2], latency: 80us..120us}
-  - {between: [S1, V1], latency: 250us..600us, bandwidth: 1Gbit/s}
-  - {between: [S2, V1], latency: 250us..600us, bandwidth: 1Gbit/s}
-  - {between: [WAN0, V1], latency: 500us..900us, bandwidth: 1Gbit/s, backup: yes}
+  - {between: [WAN0, S1], latency: 300us..450us in order, bandwidth: 1Gbit/s}
+  - {between: [S1, S2], latency: 80us..120us in order}
+  - {between: [S1, V1], latency: 250us..600us in order, bandwidth: 1Gbit/s}
+  - {between: [S2, V1], latency: 250us..600us in order, bandwidth: 1Gbit/s}
+  - {between: [WAN0, V1], latency: 500us..900us in order, bandwidth: 1Gbit/s, backup: yes}

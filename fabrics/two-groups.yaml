@@ -26,19 +26,19 @@ paxos:
 switches: [WAN0, S1, S2, S3, S4, S5]
 
 hosts:
-  - {clients: [c1, c2], on: WAN0, latency: 400us..900us, bandwidth: 100Mbit/s}
-  - {service-host: h1, on: S1, latency: 15us..25us}
-  - {service-host: h2, on: S2, latency: 15us..25us}
-  - {service-host: h3, on: S3, group: 1, latency: 15us..25us}
-  - {service-host: g1, on: S3, group: 2, latency: 15us..25us}
-  - {service-host: g2, on: S4, latency: 15us..25us}
-  - {service-host: g3, on: S5, latency: 15us..25us}
+  - {clients: [c1, c2], on: WAN0, latency: 400us..900us in order, bandwidth: 100Mbit/s}
+  - {service-host: h1, on: S1, latency: 15us..25us in order}
+  - {service-host: h2, on: S2, latency: 15us..25us in order}
+  - {service-host: h3, on: S3, group: 1, latency: 15us..25us in order}
+  - {service-host: g1, on: S3, group: 2, latency: 15us..25us in order}
+  - {service-host: g2, on: S4, latency: 15us..25us in order}
+  - {service-host: g3, on: S5, latency: 15us..25us in order}
 
 links:
-  - {between: [WAN0, S1], latency: 300us..450us, bandwidth: 1Gbit/s}
-  - {between: [WAN0, S5], latency: 300us..450us, bandwidth: 1Gbit/s}
-  - {between: [S1, S2], latency: 80us..120us}
-  - {between: [S2, S3], latency: 80us..120us}
-  - {between: [S3, S4], latency: 80us..120us}
-  - {between: [S4, S5], latency: 80us..120us}
-  - {between: [WAN0, S3], latency: 300us..450us, bandwidth: 1Gbit/s, backup: yes}
+  - {between: [WAN0, S1], latency: 300us..450us in order, bandwidth: 1Gbit/s}
+  - {between: [WAN0, S5], latency: 300us..450us in order, bandwidth: 1Gbit/s}
+  - {between: [S1, S2], latency: 80us..120us in order}
+  - {between: [S2, S3], latency: 80us..120us in order}
+  - {between: [S3, S4], latency: 80us..120us in order}
+  - {between: [S4, S5], latency: 80us..120us in order}
+  - {between: [WAN0, S3], latency: 300us..450us in order, bandwidth: 1Gbit/s, backup: yes}

@@ -29,15 +29,15 @@ paxos:
 switches: [WAN0, WAN1, P1, P2, L1, L2, L3]
 
 hosts:
-  - {clients: [c1, c2], on: WAN0, latency: 200us..500us, bandwidth: 1Gbit/s}
-  - {clients: [c3, c4], on: WAN1, latency: 200us..500us, bandwidth: 1Gbit/s}
+  - {clients: [c1, c2], on: WAN0, latency: 200us..500us in order, bandwidth: 1Gbit/s}
+  - {clients: [c3, c4], on: WAN1, latency: 200us..500us in order, bandwidth: 1Gbit/s}
 
 links:
-  - {between: [WAN0, P1], latency: {shape: exponential, mean: 260us, min: 200us}}
-  - {between: [WAN1, P2], latency: {shape: exponential, mean: 260us, min: 200us}}
-  - {between: [L1, P1], latency: 30us..50us, bandwidth: 40Gbit/s}
-  - {between: [L1, P2], latency: 30us..50us, bandwidth: 40Gbit/s}
-  - {between: [L2, P1], latency: 30us..50us, bandwidth: 40Gbit/s}
-  - {between: [L2, P2], latency: 30us..50us, bandwidth: 40Gbit/s}
-  - {between: [L3, P1], latency: 30us..50us, bandwidth: 40Gbit/s}
-  - {between: [L3, P2], latency: 30us..50us, bandwidth: 40Gbit/s}
+  - {between: [WAN0, P1], latency: {shape: exponential, mean: 260us, min: 200us, in-order: yes}}
+  - {between: [WAN1, P2], latency: {shape: exponential, mean: 260us, min: 200us, in-order: yes}}
+  - {between: [L1, P1], latency: 30us..50us in order, bandwidth: 40Gbit/s}
+  - {between: [L1, P2], latency: 30us..50us in order, bandwidth: 40Gbit/s}
+  - {between: [L2, P1], latency: 30us..50us in order, bandwidth: 40Gbit/s}
+  - {between: [L2, P2], latency: 30us..50us in order, bandwidth: 40Gbit/s}
+  - {between: [L3, P1], latency: 30us..50us in order, bandwidth: 40Gbit/s}
+  - {between: [L3, P2], latency: 30us..50us in order, bandwidth: 40Gbit/s}

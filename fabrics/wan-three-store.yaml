@@ -30,10 +30,10 @@ paxos:
 switches: [WAN0, S1, S2, S3]
 
 hosts:
-  - {clients: [c1, c2, c3], on: WAN0, latency: 400us..900us, bandwidth: 100Mbit/s}
+  - {clients: [c1, c2, c3], on: WAN0, latency: 400us..900us in order, bandwidth: 100Mbit/s}
 
 links:
-  - {between: [WAN0, S1], latency: 300us..450us, bandwidth: 1Gbit/s}
-  - {between: [S1, S2], latency: 80us..120us}
-  - {between: [S2, S3], latency: 80us..120us}
-  - {between: [S1, S3], latency: 150us..210us, backup: yes}
+  - {between: [WAN0, S1], latency: 300us..450us in order, bandwidth: 1Gbit/s}
+  - {between: [S1, S2], latency: 80us..120us in order}
+  - {between: [S2, S3], latency: 80us..120us in order}
+  - {between: [S1, S3], latency: 150us..210us in order, backup: yes}

@@ -27,7 +27,9 @@ final class BadInputTest {
   @BeforeEach
   void write() throws IOException {
     String good = Files.readString(Invocation.ROOT.resolve(WAN_THREE));
-    write("latancy.yaml", good.replace("latency: 80us..120us}", "latancy: 80us..120us}"));
+    write(
+        "latancy.yaml",
+        good.replace("latency: 80us..120us in order}", "latancy: 80us..120us in order}"));
     write("no-yaml.yaml", "fabric: [");
     write("empty.yaml", "");
     write("flow.yaml", good + "\nflows:\n  - add-flow S1 dl_type=oops,actions=drop\n");

@@ -1,6 +1,7 @@
 package io.quorate.sim;
 
 import io.quorate.base.random.SeededRandom;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.link.Impairment;
@@ -79,7 +80,11 @@ public final class Lane implements EventTarget, Medium.Arrivals {
     this.to = to;
     this.toPort = toPort;
     this.frameBytesMax = mtuBytes + ETHERNET_HEADER_BYTES;
-    this.medium = new Medium(random, link, name);
+    this.medium = new Medium(random, link, name, isServiceHost(from) || isServiceHost(to));
+  }
+
+  private static boolean isServiceHost(FabricNode node) {
+    return node instanceof HostNode each && each.host().role() == Host.Role.SERVICE;
   }
 
   /** {@code from->to}, the names of the two nodes. */

@@ -4,9 +4,11 @@ import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.link.Impairment;
 import io.quorate.fabric.link.LatencyDraw;
+import io.quorate.fabric.link.TokenBucket;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One direction of what the kernels' TCP makes of a client's link: all arrives once and in order,
@@ -20,6 +22,7 @@ final class Pipe {
   private static final long GAP_NS = 50_000;
 
   private static final int PIECE_BYTES_MAX = 1 << 13;
+  private static final int SEGMENT_BYTES = 1_460;
 
   private record Flight(long dueNs, Runnable arrival) {}
 
@@ -30,6 +33,7 @@ final class Pipe {
   private final Lane reverse;
   private final SwitchNode edge;
   private final LatencyDraw latency;
+  private final @Nullable TokenBucket bucket;
   private final ArrayDeque<Flight> flights = new ArrayDeque<>();
   private final boolean cuts;
   private boolean isScheduled;
@@ -50,6 +54,7 @@ final class Pipe {
     this.reverse = cable.from(lane.to());
     this.edge = edge;
     this.latency = LatencyDraw.of(link.latency(), random);
+    this.bucket = link.burstBytes() > 0 ? new TokenBucket(link) : null;
   }
 
   /** Sends bytes. In a disturbed run they arrive in pieces of any length, with gaps. */
@@ -58,19 +63,30 @@ final class Pipe {
       int most = Math.min(PIECE_BYTES_MAX, bytes.length - at);
       int length = cuts && random.nextInt(CUT_ONE_IN) == 0 ? 1 + random.nextInt(most) : most;
       byte[] piece = Arrays.copyOfRange(bytes, at, at + length);
-      long wireNs = link.bitsPerSecond() <= 0 ? 0 : 8_000_000_000L * length / link.bitsPerSecond();
-      add(wireNs + (at == 0 || !cuts ? 0 : random.nextLong(GAP_NS)), () -> arrival.accept(piece));
+      boolean isWire = bucket == null && link.bitsPerSecond() > 0;
+      long wireNs = isWire ? 8_000_000_000L * length / link.bitsPerSecond() : 0;
+      long gapNs = at == 0 || !cuts ? 0 : random.nextLong(GAP_NS);
+      add(departureNs(length), wireNs + gapNs, () -> arrival.accept(piece));
       at += length;
     }
   }
 
   /** Sends a segment without bytes. */
   void signal(Runnable arrival) {
-    add(0, arrival);
+    add(simulator.nowNs(), 0, arrival);
   }
 
-  private void add(long spacingNs, Runnable arrival) {
-    long dueNs = simulator.nowNs() + latency.nextNs();
+  /** When a token bucket lets the last segment of so many bytes pass. */
+  private long departureNs(int bytes) {
+    long departureNs = simulator.nowNs();
+    for (int left = bytes; bucket != null && left > 0; left -= SEGMENT_BYTES) {
+      departureNs = bucket.departureNs(simulator.nowNs(), Math.min(left, SEGMENT_BYTES));
+    }
+    return departureNs;
+  }
+
+  private void add(long departureNs, long spacingNs, Runnable arrival) {
+    long dueNs = departureNs + latency.nextNs();
     for (Impairment each : lane.impairments()) {
       dueNs += each instanceof Impairment.Delay(long extraNs) ? extraNs : 0;
     }

@@ -66,7 +66,7 @@ class LaneTest {
   }
 
   @Test
-  void frames_sent_at_once_never_overtake_each_other_whatever_latency_they_draw() {
+  void frames_that_must_keep_their_order_do_so_whatever_latency_they_draw() {
     for (Latency latency :
         List.of(
             new Latency.Uniform(0, 100_000),
@@ -74,7 +74,7 @@ class LaneTest {
             new Latency.Exponential(1_000, 50_000))) {
       b.frames.clear();
       b.arrivalsNs.clear();
-      Cable cable = cable(latency, 0, 100, 0);
+      Cable cable = cable(new Latency.InOrder(latency), 0, 100, 0);
       long startNs = simulator.nowNs();
       sendMany(cable.forth(), 200);
       simulator.runUntil(startNs + 100_000_000);

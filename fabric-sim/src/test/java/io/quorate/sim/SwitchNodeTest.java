@@ -331,8 +331,8 @@ class SwitchNodeTest {
   private static Fabric slowHosts() {
     return TestFabrics.changed(
         "wan-three",
-        "latency: 15us..25us",
-        "latency: 15us..25us, bandwidth: 500kbit/s, queue: 2 frames");
+        "latency: 15us..25us in order",
+        "latency: 15us..25us in order, bandwidth: 500kbit/s, queue: 2 frames");
   }
 
   @Test

@@ -34,25 +34,10 @@ final class SteadyFabric {
   }
 
   private static Link steady(Link link) {
-    return new Link(
-        link.name(),
-        link.a(),
-        link.b(),
-        steady(link.latency()),
-        link.bitsPerSecond(),
-        link.queueFrames(),
-        0,
-        link.backup(),
-        link.bfdIntervalNs());
+    return link.with(steady(link.latency()), link.bitsPerSecond(), 0);
   }
 
   private static Latency steady(Latency latency) {
-    return new Latency.Constant(
-        switch (latency) {
-          case Latency.Constant(long delayNs) -> delayNs;
-          case Latency.Uniform(long minNs, long maxNs) -> minNs + (maxNs - minNs) / 2;
-          case Latency.Normal(long meanNs, long _, long _) -> meanNs;
-          case Latency.Exponential(long _, long meanNs) -> meanNs;
-        });
+    return new Latency.Constant(latency.meanNs());
   }
 }

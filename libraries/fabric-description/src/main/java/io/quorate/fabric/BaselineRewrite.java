@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class BaselineRewrite {
 
   private static final LinkFields NO_DISTANCE =
-      new LinkFields(new Latency.Constant(0), 0, Costs.QUEUE_MESSAGES, 0);
+      new LinkFields(new Latency.Constant(0), 0, Costs.QUEUE_MESSAGES, 0, 0);
 
   /** Leaves room for a suffix within the longest name. */
   private static final int STEM_CHARS_MAX = 24;
@@ -299,7 +299,6 @@ final class BaselineRewrite {
   }
 
   private static Link link(String name, String a, String b, LinkFields of) {
-    return new Link(
-        name, a, b, of.latency(), of.bitsPerSecond(), of.queueFrames(), of.loss(), false);
+    return of.link(name, a, b, false, 0);
   }
 }

@@ -82,19 +82,23 @@ abstract class Draft {
   }
 
   private static Entry entry(Latency latency) {
-    return switch (latency) {
-      case Latency.Constant(long delayNs) -> here().text(text(delayNs));
-      case Latency.Uniform(long minNs, long maxNs) -> here().text(text(minNs) + ".." + text(maxNs));
-      case Latency.Normal(long meanNs, long deviationNs, long minNs) ->
-          shaped("normal", meanNs, minNs, "deviation", text(deviationNs));
-      case Latency.Exponential(long minNs, long meanNs) -> shaped("exponential", meanNs, minNs);
+    Latency drawn = latency instanceof Latency.InOrder(Latency inner) ? inner : latency;
+    return switch (drawn) {
+      case Latency.Normal normal ->
+          shaped("normal", latency, "deviation", text(normal.deviationNs()));
+      case Latency.Exponential _ -> shaped("exponential", latency);
+      case Latency.Constant _, Latency.Uniform _, Latency.InOrder _ ->
+          here().text(LinkFields.text(latency));
     };
   }
 
-  private static Entry shaped(String shape, long meanNs, long minNs, String... more) {
+  private static Entry shaped(String shape, Latency latency, String... more) {
     List<String> words = new ArrayList<>(List.of("shape", shape));
-    words.addAll(List.of("mean", text(meanNs), "min", text(minNs)));
+    words.addAll(List.of("mean", text(latency.meanNs()), "min", text(latency.minNs())));
     words.addAll(List.of(more));
+    if (latency instanceof Latency.InOrder) {
+      words.addAll(List.of("in-order", "yes"));
+    }
     ProgramLine here = here();
     SequencedMap<String, Entry> fields = new LinkedHashMap<>();
     for (int i = 0; i < words.size(); i += 2) {

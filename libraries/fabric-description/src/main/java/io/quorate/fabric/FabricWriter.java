@@ -49,7 +49,7 @@ final class FabricWriter {
       pipeline.apps().forEach(app -> writer.line("  %s", app.yaml()));
     }
     if (pipeline != null || !fabric.controllerLatency().equals(Fabric.CONTROLLER_LATENCY_DEFAULT)) {
-      writer.line("%ncontroller: {latency: %s}", latency(fabric.controllerLatency()));
+      writer.line("%ncontroller: {latency: %s}", LinkFields.text(fabric.controllerLatency()));
     }
     if (!fabric.expect().isEmpty()) {
       writer.line("%nexpect:");
@@ -167,7 +167,7 @@ final class FabricWriter {
     if (group.durability() == Durability.DURABLE) {
       line(
           "  disk: {sync: %s, capacity: %s bytes}",
-          latency(group.disk().sync()), group.disk().capacityBytes());
+          LinkFields.text(group.disk().sync()), group.disk().capacityBytes());
     }
     if (!group.backup().isEmpty()) {
       line("  backup: %s", group.backup());
@@ -208,29 +208,19 @@ final class FabricWriter {
   private void link(Link link) {
     line("  - name: %s", link.name());
     line("    between: [%s, %s]", link.a(), link.b());
-    line("    latency: %s", latency(link.latency()));
+    line("    latency: %s", LinkFields.text(link.latency()));
     line("    bandwidth: %s", Units.bandwidth(link.bitsPerSecond()));
     line("    queue: %s frames", link.queueFrames());
     line("    loss: %s", Units.probability(link.loss()));
+    if (link.burstBytes() > 0) {
+      line("    burst: %s bytes", link.burstBytes());
+    }
     if (link.backup()) {
       line("    backup: yes");
     }
     if (link.bfdIntervalNs() > 0) {
       line("    bfd: %s", Units.time(link.bfdIntervalNs()));
     }
-  }
-
-  private static String latency(Latency latency) {
-    return switch (latency) {
-      case Latency.Constant(long delayNs) -> Units.time(delayNs);
-      case Latency.Uniform(long minNs, long maxNs) -> Units.times(minNs, maxNs);
-      case Latency.Normal(long meanNs, long deviationNs, long minNs) ->
-          "{shape: normal, mean: %s, deviation: %s, min: %s}"
-              .formatted(Units.time(meanNs), Units.time(deviationNs), Units.time(minNs));
-      case Latency.Exponential(long minNs, long meanNs) ->
-          "{shape: exponential, mean: %s, min: %s}"
-              .formatted(Units.time(meanNs), Units.time(minNs));
-    };
   }
 
   private void line(String format, Object... arguments) {

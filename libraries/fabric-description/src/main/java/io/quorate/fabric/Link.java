@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
  * @param backup true if routes use it only where no other path exists
  * @param bfdIntervalNs time between the BFD packets (RFC 5880) by which its ends notice that the
  *     link has stopped carrying frames; 0 for none
+ * @param burstBytes size of the token bucket that limits the bandwidth as Linux's {@code tc} does;
+ *     0 for a wire, on which every frame takes time
  */
 public record Link(
     String name,
@@ -27,9 +29,11 @@ public record Link(
     int queueFrames,
     double loss,
     boolean backup,
-    long bfdIntervalNs) {
+    long bfdIntervalNs,
+    int burstBytes) {
 
   public Link {
+    Checks.within("burst of link " + name, burstBytes, 0, Integer.MAX_VALUE);
     Checks.within("BFD interval of link " + name, bfdIntervalNs, 0, Long.MAX_VALUE);
     Checks.within("bits per second of link " + name, bitsPerSecond, 0, Long.MAX_VALUE);
     Checks.within("frames in the queue of link " + name, queueFrames, 1, Integer.MAX_VALUE);
@@ -38,7 +42,7 @@ public record Link(
     }
   }
 
-  /** A link without BFD. */
+  /** A wire without BFD. */
   public Link(
       String name,
       String a,
@@ -48,24 +52,46 @@ public record Link(
       int queueFrames,
       double loss,
       boolean backup) {
-    this(name, a, b, latency, bitsPerSecond, queueFrames, loss, backup, 0);
+    this(name, a, b, latency, bitsPerSecond, queueFrames, loss, backup, 0, 0);
   }
 
-  /** Those of the keys latency, bandwidth, queue and loss that differ from a file's defaults. */
+  /** This link with another latency, bandwidth and loss. */
+  public Link with(Latency otherLatency, long otherBitsPerSecond, double otherLoss) {
+    return new Link(
+        name,
+        a,
+        b,
+        otherLatency,
+        otherBitsPerSecond,
+        queueFrames,
+        otherLoss,
+        backup,
+        bfdIntervalNs,
+        burstBytes);
+  }
+
+  /**
+   * Those of the keys latency, bandwidth, queue, loss and burst that differ from a file's defaults.
+   */
   public List<String> changedKeys(boolean isOfHost) {
     LinkFields usual = isOfHost ? LinkFields.OF_HOST : LinkFields.BETWEEN_SWITCHES;
-    List<?> own = List.of(latency, bitsPerSecond, queueFrames, loss);
+    List<?> own = List.of(latency, bitsPerSecond, queueFrames, loss, burstBytes);
     List<?> defaults =
-        List.of(usual.latency(), usual.bitsPerSecond(), usual.queueFrames(), usual.loss());
+        List.of(
+            usual.latency(),
+            usual.bitsPerSecond(),
+            usual.queueFrames(),
+            usual.loss(),
+            usual.burstBytes());
     return IntStream.range(0, own.size())
         .filter(i -> !own.get(i).equals(defaults.get(i)))
         .mapToObj(LinkFields.KEYS::get)
         .toList();
   }
 
-  /** True if latency, bandwidth, queue and loss are those of a link for which a file names none. */
+  /** True if those keys have the values of a link for which a file names none. */
   public boolean hasDefaultProperties() {
-    LinkFields own = new LinkFields(latency, bitsPerSecond, queueFrames, loss);
+    LinkFields own = LinkFields.of(this);
     return own.equals(LinkFields.BETWEEN_SWITCHES) || own.equals(LinkFields.OF_HOST);
   }
 }

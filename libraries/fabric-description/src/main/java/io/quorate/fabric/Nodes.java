@@ -71,8 +71,8 @@ final class Nodes {
    *   <dt>{@code aliases}
    *   <dd>Further addresses on which an ordinary host answers, so that it can stand for the
    *       Internet.
-   *   <dt>{@code latency}, {@code bandwidth}, {@code queue}, {@code loss}
-   *   <dd>The settings of its link. Default: 20us, 1Gbit/s, 256 frames, 0%.
+   *   <dt>{@code latency}, {@code bandwidth}, {@code queue}, {@code loss}, {@code burst}
+   *   <dd>The settings of its link. Default: 20us, 1Gbit/s, 256 frames, 0%, none.
    * </dl>
    */
   private static final List<String> ALL_KEYS =

@@ -41,6 +41,12 @@ abstract class WireBuilder<B> extends Draft {
     return self();
   }
 
+  /** Limits the bandwidth with a token bucket of this size, as Linux's {@code tc} does. */
+  public B burstBytes(int bytes) {
+    put("burst", bytes + " bytes");
+    return self();
+  }
+
   /** Probability that a frame is lost, 0 to 1, with no fault injected. */
   public B loss(double probability) {
     putShare("loss", probability);

@@ -38,6 +38,9 @@ final class Wiring {
    *   <dd>The frames that may wait in each direction; a further one is dropped. Default: 256.
    *   <dt>{@code loss}
    *   <dd>The probability that a frame is lost without any fault. Default: 0%.
+   *   <dt>{@code burst}
+   *   <dd>Makes the link a token bucket of this size, like that of Linux's {@code tc}. A frame then
+   *       takes no time to send, and stays in the queue during its latency. Default: none.
    *   <dt>{@code backup}
    *   <dd>With {@code yes}, it is used only where no other path exists. Default: {@code no}.
    *   <dt>{@code bfd}
@@ -146,7 +149,7 @@ final class Wiring {
     }
     long bfdNs = bfd != null ? bfdIntervalNs(bfd) : onlyLink ? 0 : bfdDefaultNs;
     Entry where = given == null ? ends.get(0) : given;
-    add(link(name, a, b, properties, spare, bfdNs), where);
+    add(properties.link(name, a, b, spare, bfdNs), where);
     written.put(nodes.isSwitch(a) ? b : a, where);
   }
 
@@ -213,7 +216,7 @@ final class Wiring {
     long bfdNs = host.switches().size() == 1 ? 0 : bfdDefaultNs;
     for (String to : unwired(host)) {
       add(
-          link(defaultName(host.name(), to), host.name(), to, properties, false, bfdNs),
+          properties.link(defaultName(host.name(), to), host.name(), to, false, bfdNs),
           host.where());
     }
   }
@@ -227,12 +230,6 @@ final class Wiring {
 
   private List<String> of(String node) {
     return neighbours.getOrDefault(node, List.of());
-  }
-
-  private static Link link(
-      String name, String a, String b, LinkFields of, boolean backup, long bfdNs) {
-    return new Link(
-        name, a, b, of.latency(), of.bitsPerSecond(), of.queueFrames(), of.loss(), backup, bfdNs);
   }
 
   private static List<String> linkKeys() {

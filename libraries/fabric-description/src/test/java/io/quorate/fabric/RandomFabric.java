@@ -121,10 +121,18 @@ public final class RandomFabric {
         random.nextInt(4) == 0 ? 0 : 1_000 + random.nextLong(1_000_000_000_000L),
         1 + random.nextInt(1_000_000),
         pick(List.of(0.0, 1.0, 0.001, random.nextDouble(), random.nextDouble() * 1e-9)),
-        random.nextBoolean());
+        random.nextBoolean(),
+        0,
+        pick(List.of(0, 0, 1, 15_000)));
   }
 
   private Latency latency() {
+    Latency drawn = drawn();
+    boolean isInOrder = !(drawn instanceof Latency.Constant) && random.nextBoolean();
+    return isInOrder ? new Latency.InOrder(drawn) : drawn;
+  }
+
+  private Latency drawn() {
     long max = LinkFields.LATENCY_NS_MAX;
     long min = pick(List.of(0L, 1L, 200_000L, random.nextLong(max)));
     long mean = min + random.nextLong(max - min + 1);

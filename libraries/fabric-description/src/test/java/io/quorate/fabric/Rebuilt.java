@@ -48,6 +48,9 @@ final class Rebuilt {
         .bitsPerSecond(link.bitsPerSecond())
         .queueFrames(link.queueFrames())
         .loss(link.loss());
+    if (link.burstBytes() > 0) {
+      builder.burstBytes(link.burstBytes());
+    }
     if (link.backup()) {
       builder.backup();
     }

@@ -3,6 +3,7 @@ package io.quorate.ovs.link;
 import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.machines.Part;
 import io.quorate.ovs.process.JavaCommand;
@@ -11,6 +12,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +64,12 @@ public final class LinkProcess {
         fabric.links().stream().filter(each -> !isPart || named.contains(each.name())).toList();
     LinkCapture capture =
         arguments.length == 4 && !isPart ? new LinkCapture(fabric, Path.of(arguments[3])) : null;
-    LinkRelay relay = new LinkRelay(links, Part.mtuBytesMax(fabric), random, capture);
+    Set<String> serviceHosts =
+        fabric.hosts().stream()
+            .filter(each -> each.role() == Host.Role.SERVICE)
+            .map(Host::name)
+            .collect(Collectors.toSet());
+    LinkRelay relay = new LinkRelay(links, serviceHosts, Part.mtuBytesMax(fabric), random, capture);
     LinkFaults faults = new LinkFaults(links, relay, LinkProcess::setCarrier);
     LinkServer server = new LinkServer(Path.of(arguments[0]), fabric, relay, faults);
     ControlSocket control = ControlSocket.listen(socket, LinkRequest.class, server::answer);

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
@@ -45,28 +46,41 @@ public final class LinkRelay implements Runnable, AutoCloseable {
   private final LongSupplier clockNs;
   private final long waitedNsMax;
   private final PortOptions options;
+  private final Set<String> serviceHosts;
   private final SeededRandom random;
   private volatile boolean stopped;
 
   /** A relay whose tap is a capture, or null for none. */
-  public LinkRelay(List<Link> links, int mtuBytes, SeededRandom random, @Nullable LinkCapture tap) {
-    this(links, mtuBytes, random, (LinkTap) tap);
+  public LinkRelay(
+      List<Link> links,
+      Set<String> serviceHosts,
+      int mtuBytes,
+      SeededRandom random,
+      @Nullable LinkCapture tap) {
+    this(links, serviceHosts, mtuBytes, random, (LinkTap) tap);
   }
 
   /**
    * Opens the links' ends, which must be in the calling thread's network namespace and up.
    *
    * @param links whose ends are called as {@link #endA} and {@link #endB} say
+   * @param serviceHosts the names of the hosts whose links must keep their order
    * @param mtuBytes longest payload on any link
    * @param random from which each lane splits its own
    * @param tap of all frames; null for none
    */
-  public LinkRelay(List<Link> links, int mtuBytes, SeededRandom random, @Nullable LinkTap tap) {
-    this(links, mtuBytes, random, tap, System::nanoTime, WAITED_NS_MAX);
+  public LinkRelay(
+      List<Link> links,
+      Set<String> serviceHosts,
+      int mtuBytes,
+      SeededRandom random,
+      @Nullable LinkTap tap) {
+    this(links, serviceHosts, mtuBytes, random, tap, System::nanoTime, WAITED_NS_MAX);
   }
 
   LinkRelay(
       List<Link> links,
+      Set<String> serviceHosts,
       int mtuBytes,
       SeededRandom random,
       @Nullable LinkTap tap,
@@ -74,6 +88,7 @@ public final class LinkRelay implements Runnable, AutoCloseable {
       long waitedNsMax) {
     this.waitedNsMax = waitedNsMax;
     this.clockNs = clockNs;
+    this.serviceHosts = serviceHosts;
     this.random = random;
     this.options =
         PortOptions.defaults()
@@ -90,15 +105,16 @@ public final class LinkRelay implements Runnable, AutoCloseable {
     ports.add(a);
     RawPort b = RawPorts.open(PortKind.FFM, endB(number), options);
     ports.add(b);
-    addLane(new RelayLane(2 * number, link, true, a, b, random, due, tap));
-    addLane(new RelayLane(2 * number + 1, link, false, b, a, random, due, tap));
+    boolean ofServiceHost = serviceHosts.contains(link.a()) || serviceHosts.contains(link.b());
+    addLane(new RelayLane(2 * number, link, true, ofServiceHost, a, b, random, due, tap));
+    addLane(new RelayLane(2 * number + 1, link, false, ofServiceHost, b, a, random, due, tap));
   }
 
   /** Takes over a port for each direction of a link, to which its frames are written back. */
   void addReflecting(Link link, RawPort forth, RawPort back) {
     ports.addAll(List.of(forth, back));
-    addLane(new RelayLane(lanes.size(), link, true, forth, forth, random, due, null));
-    addLane(new RelayLane(lanes.size(), link, false, back, back, random, due, null));
+    addLane(new RelayLane(lanes.size(), link, true, false, forth, forth, random, due, null));
+    addLane(new RelayLane(lanes.size(), link, false, false, back, back, random, due, null));
   }
 
   private void addLane(RelayLane lane) {

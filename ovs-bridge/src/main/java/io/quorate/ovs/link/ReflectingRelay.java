@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.ovs.port.RawPort;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Harms the frames of links that exist already. Each direction is diverted to a port, and what
@@ -27,7 +28,8 @@ public final class ReflectingRelay implements AutoCloseable {
 
   /** Takes over the ports. */
   public ReflectingRelay(Map<Link, Lanes> links, int mtuBytes, long seed) {
-    this.relay = new LinkRelay(List.of(), mtuBytes, new SeededRandom(seed), (LinkTap) null);
+    this.relay =
+        new LinkRelay(List.of(), Set.of(), mtuBytes, new SeededRandom(seed), (LinkTap) null);
     links.forEach((link, lanes) -> relay.addReflecting(ideal(link), lanes.forth, lanes.back));
     this.faults = new LinkFaults(List.copyOf(links.keySet()), relay, (_, _) -> {});
     this.thread = Thread.ofPlatform().daemon().name("link relay").start(relay);

@@ -43,6 +43,7 @@ final class RelayLane implements Medium.Arrivals {
       int number,
       Link link,
       boolean forth,
+      boolean ofServiceHost,
       RawPort in,
       RawPort out,
       SeededRandom random,
@@ -54,7 +55,7 @@ final class RelayLane implements Medium.Arrivals {
     this.to = forth ? link.b() : link.a();
     this.in = in;
     this.out = out;
-    this.medium = new Medium(random, link, from + "->" + to);
+    this.medium = new Medium(random, link, from + "->" + to, ofServiceHost);
     this.due = due;
     this.tap = tap;
   }

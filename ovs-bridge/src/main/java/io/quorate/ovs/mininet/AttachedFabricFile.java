@@ -2,7 +2,6 @@ package io.quorate.ovs.mininet;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.base.file.TextFile;
-import io.quorate.base.file.Units;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.FabricSetting;
@@ -217,7 +216,7 @@ final class AttachedFabricFile {
   private String host(String role, String name, String on, String ip, String mac, FoundHost model) {
     Shaping shaping = Shaping.read(shell, model.namespace(), model.end());
     return "  - {%s: %s, on: %s, ip: %s, mac: \"%s\"%s}\n"
-        .formatted(role, name, on, ip, mac, properties(shaping.delayNs(), shaping));
+        .formatted(role, name, on, ip, mac, shaping.keys(0));
   }
 
   /** The simulator has no spanning tree, and uses a backup link as it would a blocked one. */
@@ -231,16 +230,6 @@ final class AttachedFabricFile {
     long roundedNs = measuredNs < DELAY_NS_MIN ? 0 : measuredNs / DELAY_STEP_NS * DELAY_STEP_NS;
     return "  - {between: %s%s%s}\n"
         .formatted(
-            trunk.switches(),
-            properties(Math.max(roundedNs, shaping.delayNs()), shaping),
-            blocked.test(trunk) ? ", backup: yes" : "");
-  }
-
-  private static String properties(long delayNs, Shaping shaping) {
-    return (delayNs == 0 ? "" : ", latency: " + Units.time(delayNs))
-        + (shaping.bitsPerSecond() == 0
-            ? ""
-            : ", bandwidth: " + Units.bandwidth(shaping.bitsPerSecond()))
-        + (shaping.lossPercent().isEmpty() ? "" : ", loss: " + shaping.lossPercent() + "%");
+            trunk.switches(), shaping.keys(roundedNs), blocked.test(trunk) ? ", backup: yes" : "");
   }
 }

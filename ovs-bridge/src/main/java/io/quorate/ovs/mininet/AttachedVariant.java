@@ -65,32 +65,27 @@ public record AttachedVariant(Baseline baseline, long linkDelayNs, List<FabricSe
   }
 
   private Link delayed(Link link, Fabric fabric) {
-    return new Link(
-        link.name(),
-        link.a(),
-        link.b(),
-        new Latency.Constant(latencyNs(link) + addedDelayNs(link, fabric)),
-        link.bitsPerSecond(),
-        link.queueFrames(),
-        link.loss(),
-        link.backup());
+    Latency latency = link.latency().plus(addedDelayNs(link, fabric));
+    return link.with(latency, link.bitsPerSecond(), link.loss());
   }
 
   /** A moved server's link stands for none of the network's links, or for two. */
   long addedDelayNs(Link link, Fabric fabric) {
-    if (LinkMode.movedServers(fabric).stream().noneMatch(each -> each.name().equals(link.a()))) {
+    if (!isOfMovedServer(link, fabric)) {
       return linkDelayNs;
     }
-    return latencyNs(link) == 0 ? 0 : 2 * linkDelayNs;
+    return link.latency().meanNs() == 0 ? 0 : 2 * linkDelayNs;
   }
 
-  /** What the kernel must do to an added link. */
+  /** What the kernel must do to an added link. netem's jitter would reorder a server's requests. */
   Shaping shaping(Link link, Fabric fabric) {
-    return Shaping.of(link, addedDelayNs(link, fabric));
+    Latency mean = new Latency.Constant(link.latency().meanNs());
+    return Shaping.of(
+        isOfMovedServer(link, fabric) ? link.with(mean, link.bitsPerSecond(), link.loss()) : link,
+        addedDelayNs(link, fabric));
   }
 
-  /** A discovered link's latency is constant. */
-  static long latencyNs(Link link) {
-    return ((Latency.Constant) link.latency()).delayNs();
+  private static boolean isOfMovedServer(Link link, Fabric fabric) {
+    return LinkMode.movedServers(fabric).stream().anyMatch(each -> each.name().equals(link.a()));
   }
 }

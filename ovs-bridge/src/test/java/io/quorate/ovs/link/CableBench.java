@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -83,7 +84,8 @@ final class CableBench implements AutoCloseable {
       awaitUp();
       SeededRandom random = new SeededRandom(7);
       relay =
-          inside(() -> new LinkRelay(List.of(link), 1500, random, tap, this::nowNs, waitedNsMax));
+          inside(() ->
+              new LinkRelay(List.of(link), Set.of(), 1500, random, tap, this::nowNs, waitedNsMax));
       faults = new LinkFaults(List.of(link), relay, this::carrier);
       a = inside(() -> RawPorts.open(PortKind.FFM, "a", options()));
       b = inside(() -> RawPorts.open(PortKind.FFM, "b", options()));

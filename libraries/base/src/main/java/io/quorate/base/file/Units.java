@@ -58,7 +58,11 @@ public final class Units {
 
   /** Two times in nanoseconds, {@code 80us..120us}, ascending and within the bounds. */
   public static Span timesNs(Entry entry, long minNs, long maxNs) {
-    String text = entry.text("a range of times, like 80us..120us");
+    return timesNs(entry, entry.text("a range of times, like 80us..120us"), minNs, maxNs);
+  }
+
+  /** The same for a part of an entry's text. */
+  public static Span timesNs(Entry entry, String text, long minNs, long maxNs) {
     Matcher span = SPAN.matcher(text.strip());
     if (!span.matches()) {
       throw entry.bad(

@@ -20,6 +20,7 @@ public interface LatencyDraw {
           () -> Math.max(minNs, (long) random.nextGaussian((double) meanNs, (double) deviationNs));
       case Latency.Exponential(long minNs, long meanNs) ->
           () -> minNs + (long) ((meanNs - minNs) * random.nextExponential());
+      case Latency.InOrder(Latency drawn) -> of(drawn, random);
     };
   }
 }

@@ -1,6 +1,7 @@
 package io.quorate.fabric.link;
 
 import io.quorate.base.random.SeededRandom;
+import io.quorate.fabric.Latency;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FrameHarm;
@@ -12,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Models one direction of a link; the caller supplies the time. A frame is queued, serialised and
- * delayed by a random latency. Frames arrive in order unless a reordering fault holds one back.
+ * delayed by a random latency. A frame with a shorter latency overtakes others, unless the latency
+ * is {@link Latency.InOrder}, or the link is a service host's. Of the faults, only a reordering
+ * changes the order.
  *
  * <p>Impairments compose: delays add up, the longest hold applies, and the probabilities of loss,
  * duplication, corruption and reordering are independent. The stages are queue, block, link loss,
@@ -46,7 +49,9 @@ public final class Medium {
   private final String name;
   private final double linkLoss;
   private final LatencyDraw latency;
-  private final TransmitQueue queue;
+  private final @Nullable LatencyDrift drift;
+  private final boolean keepsOrder;
+  private final Transmitter queue;
   private final SeededRandom lossRandom;
   private final SeededRandom faultRandom;
   private final ChosenFrames chosen;
@@ -63,6 +68,9 @@ public final class Medium {
   private long departureNs;
   private long lastArrivalNs;
 
+  /** When the last frame would have arrived without any latency. */
+  private long lastStartNs;
+
   private long duplicated;
   private long corrupted;
   private long reordered;
@@ -72,16 +80,26 @@ public final class Medium {
    *
    * @param random the run's generator, from which this one splits its own
    * @param name {@code from->to}, the names of the nodes
+   * @param ofServiceHost true if an end is a service host, whose feed needs frames in order
    */
-  public Medium(SeededRandom random, Link link, String name) {
+  public Medium(SeededRandom random, Link link, String name, boolean ofServiceHost) {
     this.name = name;
     this.linkLoss = link.loss();
     // Separate generators, so that a fault does not change the latencies of the frames it spares.
     String component = component(link, name);
     this.latency = LatencyDraw.of(link.latency(), random.split(component + "/latency"));
+    boolean isInOrder = link.latency() instanceof Latency.InOrder;
+    this.keepsOrder = isInOrder || ofServiceHost;
+    this.drift =
+        ofServiceHost && !isInOrder && !(link.latency() instanceof Latency.Constant)
+            ? new LatencyDrift(link.latency(), latency, random.split(component + "/drift"))
+            : null;
     this.lossRandom = random.split(component + "/loss");
     this.faultRandom = random.split(component + "/fault");
-    this.queue = new TransmitQueue(link.bitsPerSecond(), link.queueFrames());
+    this.queue =
+        link.burstBytes() > 0
+            ? new TokenBucket(link)
+            : new TransmitQueue(link.bitsPerSecond(), link.queueFrames());
     this.chosen = new ChosenFrames(name.startsWith(link.a() + "->") ? link.a() : link.b());
   }
 
@@ -130,12 +148,16 @@ public final class Medium {
    * @return why the frame was dropped, or null
    */
   public @Nullable DropReason admit(long nowNs, int frameBytes) {
+    boolean isShaped = queue instanceof TokenBucket;
+    if (isShaped && lossRandom.chance(linkLoss)) {
+      return DropReason.LINK_LOSS; // netem drops a frame before that has cost any tokens.
+    }
     departureNs = queue.departureNs(nowNs, frameBytes);
-    if (departureNs == TransmitQueue.FULL) {
+    if (departureNs == Transmitter.FULL) {
       return DropReason.QUEUE_FULL;
     } else if (blocked) {
       return DropReason.BLOCKED;
-    } else if (lossRandom.chance(linkLoss)) {
+    } else if (!isShaped && lossRandom.chance(linkLoss)) {
       return DropReason.LINK_LOSS;
     }
     chosen.countFrame();
@@ -163,8 +185,15 @@ public final class Medium {
       alterations |= CORRUPTED;
       frame = withOneBitFlipped(sent);
     }
-    long delayNs = latency.nextNs() + extraNs + chosen.delayNs(FrameHarm.DELAY);
-    long arrivalNs = Math.max(lastArrivalNs, departureNs + delayNs);
+    long latencyNs = drift == null ? latency.nextNs() : drift.atNs(departureNs);
+    long startNs = departureNs + extraNs + chosen.delayNs(FrameHarm.DELAY);
+    long arrivalNs =
+        keepsOrder
+            ? Math.max(lastArrivalNs, startNs + latencyNs)
+            : Math.max(lastStartNs, startNs) + latencyNs;
+    if (duplicate == 0 && queue instanceof TokenBucket bucket) {
+      bucket.holdUntil(departureNs + latencyNs);
+    }
     long heldNs =
         faultRandom.chance(reordering)
             ? 1 + faultRandom.nextLong(holdNs)
@@ -175,6 +204,7 @@ public final class Medium {
       arrivalNs += heldNs;
     } else {
       lastArrivalNs = arrivalNs;
+      lastStartNs = Math.max(lastStartNs, startNs);
     }
     arrivals.at(arrivalNs, alterations, frame);
   }
@@ -192,7 +222,7 @@ public final class Medium {
     return flipped;
   }
 
-  /** No frame that is sent from now on arrives before this time. */
+  /** When the last frame arrives that was not held back. */
   public long lastArrivalNs() {
     return lastArrivalNs;
   }
@@ -201,6 +231,7 @@ public final class Medium {
   public void clear() {
     queue.clear();
     lastArrivalNs = 0;
+    lastStartNs = 0;
   }
 
   /** Adds an impairment to the active ones. */

@@ -6,16 +6,13 @@ import java.util.Arrays;
  * A bounded FIFO queue that transmits one frame at a time at the link's bandwidth. It schedules no
  * events, because a frame's departure time is known when it is queued.
  */
-final class TransmitQueue {
+final class TransmitQueue implements Transmitter {
 
   /** Preamble and start delimiter (8), frame check sequence (4) and inter-frame gap (12). */
   static final int ETHERNET_OVERHEAD_BYTES = 24;
 
   /** Shortest Ethernet frame without its frame check sequence; shorter ones are padded. */
   static final int FRAME_BYTES_MIN = 60;
-
-  /** Returned by {@link #departureNs} when the frame must be dropped. */
-  static final long FULL = -1;
 
   private final long bitsPerSecond;
   private final int waitingMax;
@@ -41,12 +38,8 @@ final class TransmitQueue {
     return Math.ceilDiv(bits * 1_000_000_000L, bitsPerSecond);
   }
 
-  /**
-   * Accepts a frame at {@code nowNs}, which never goes back.
-   *
-   * @return when its last bit leaves, or {@link #FULL}
-   */
-  long departureNs(long nowNs, int frameBytes) {
+  @Override
+  public long departureNs(long nowNs, int frameBytes) {
     if (bitsPerSecond == 0) {
       return nowNs;
     }
@@ -63,18 +56,19 @@ final class TransmitQueue {
   }
 
   /** Frames that wait at {@code nowNs}, the one being transmitted not counted. */
-  int waiting(long nowNs) {
+  @Override
+  public int waiting(long nowNs) {
     forgetStarted(nowNs);
     return waiting;
   }
 
-  /** True if a frame accepted at {@code nowNs} would not be refused. */
-  boolean hasRoom(long nowNs) {
+  @Override
+  public boolean hasRoom(long nowNs) {
     return bitsPerSecond == 0 || busyUntilNs <= nowNs || waiting(nowNs) < waitingMax;
   }
 
-  /** Empties the queue after carrier loss. */
-  void clear() {
+  @Override
+  public void clear() {
     waiting = 0;
     busyUntilNs = 0;
   }

@@ -42,7 +42,7 @@ final class ChosenFramesTest {
 
   /** Sends frames 1 to {@code count} from S1, a millisecond apart. */
   private static String arrivals(Impairment impairment, int count) {
-    Medium medium = new Medium(new SeededRandom(1), LINK, "S1->S2");
+    Medium medium = new Medium(new SeededRandom(1), LINK, "S1->S2", false);
     medium.impose(impairment);
     List<Arrival> all = new ArrayList<>();
     for (byte number = 1; number <= count; number++) {

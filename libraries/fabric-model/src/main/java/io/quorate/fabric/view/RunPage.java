@@ -5,7 +5,6 @@ import io.quorate.check.report.HistoryPart;
 import io.quorate.check.report.Page;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
-import io.quorate.fabric.Latency;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Tenant;
 import io.quorate.fabric.cause.Cause;
@@ -125,16 +124,7 @@ public final class RunPage {
   private static List<Link> links(Fabric fabric) {
     return fabric.links().stream()
         .map(link ->
-            new Link(link.name(), link.a(), link.b(), link.backup(), leastNs(link.latency())))
+            new Link(link.name(), link.a(), link.b(), link.backup(), link.latency().minNs()))
         .toList();
-  }
-
-  private static long leastNs(Latency latency) {
-    return switch (latency) {
-      case Latency.Constant constant -> constant.delayNs();
-      case Latency.Uniform uniform -> uniform.minNs();
-      case Latency.Normal normal -> normal.minNs();
-      case Latency.Exponential exponential -> exponential.minNs();
-    };
   }
 }

@@ -61,6 +61,6 @@ public final class GroupCapacity {
     long ticks = group.heartbeatTicks() + 2L * new RoundTrips(serviceFabric).ticks(group);
     boolean syncs = group.durability() == Durability.DURABLE;
     return ticks * group.tickNs()
-        + (syncs ? SYNCS_IN_A_ROUND * UsedLinks.meanNs(group.disk().sync()) : 0);
+        + (syncs ? SYNCS_IN_A_ROUND * group.disk().sync().meanNs() : 0);
   }
 }

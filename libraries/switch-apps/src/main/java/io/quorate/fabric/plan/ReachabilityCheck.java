@@ -178,7 +178,7 @@ public final class ReachabilityCheck {
   }
 
   private static double oneWayNs(Link link) {
-    return sendingNs(link) + UsedLinks.meanNs(link.latency());
+    return (link.burstBytes() > 0 ? 0 : sendingNs(link)) + link.latency().meanNs();
   }
 
   private static double sendingNs(Link link) {

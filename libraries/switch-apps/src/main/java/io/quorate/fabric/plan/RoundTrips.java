@@ -51,12 +51,12 @@ public final class RoundTrips {
         farthestNs = Math.max(farthestNs, ownNs + wayNs(host.attachedTo(), member));
       }
     }
-    return 4 * (farthestNs + ticks(group) * group.tickNs() + UsedLinks.meanNs(group.disk().sync()));
+    return 4 * (farthestNs + ticks(group) * group.tickNs() + group.disk().sync().meanNs());
   }
 
   /** The mean round trip between a host and its switch. */
   public long toSwitchNs(Host host) {
-    return 2 * UsedLinks.meanNs(ways.joining(host.name(), host.attachedTo()).latency());
+    return 2 * ways.joining(host.name(), host.attachedTo()).latency().meanNs();
   }
 
   /** A warning for each group whose time-outs are too short. */
@@ -83,7 +83,7 @@ public final class RoundTrips {
 
   private long wayNs(String from, String to) {
     return ways.between(from, to).orElse(List.of()).stream()
-        .mapToLong(link -> UsedLinks.meanNs(link.latency()))
+        .mapToLong(link -> link.latency().meanNs())
         .sum();
   }
 }

@@ -88,8 +88,10 @@ public final class Routes {
       return 1 + (link.backup() ? BACKUP_NS : 0);
     }
     long sendingNs =
-        link.bitsPerSecond() == 0 ? 0 : FRAME_BITS * 1_000_000_000 / link.bitsPerSecond();
-    long crossingNs = Math.min(UsedLinks.meanNs(link.latency()), LINK_NS_MAX);
+        link.bitsPerSecond() == 0 || link.burstBytes() > 0
+            ? 0
+            : FRAME_BITS * 1_000_000_000 / link.bitsPerSecond();
+    long crossingNs = Math.min(link.latency().meanNs(), LINK_NS_MAX);
     return 1 + sendingNs + crossingNs + (link.backup() ? BACKUP_NS : 0);
   }
 

@@ -1,7 +1,6 @@
 package io.quorate.fabric.plan;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Latency;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
 import java.util.ArrayList;
@@ -52,21 +51,12 @@ final class UsedLinks {
   Link joining(String one, String other) {
     return fabric.links().stream()
         .filter(link -> joins(link, one, other))
-        .max(Comparator.comparingLong(link -> meanNs(link.latency())))
+        .max(Comparator.comparingLong(link -> link.latency().meanNs()))
         .orElseThrow();
   }
 
   private static boolean joins(Link link, String one, String other) {
     return (link.a().equals(one) && link.b().equals(other))
         || (link.a().equals(other) && link.b().equals(one));
-  }
-
-  static long meanNs(Latency latency) {
-    return switch (latency) {
-      case Latency.Constant each -> each.delayNs();
-      case Latency.Uniform each -> each.minNs() + (each.maxNs() - each.minNs()) / 2;
-      case Latency.Normal each -> each.meanNs();
-      case Latency.Exponential each -> each.meanNs();
-    };
   }
 }

@@ -23,7 +23,7 @@ class StoredKeysTest {
       textBlock =
           """
           60..120 ticks | 90..180 ticks    | none
-          300us..450us  | 1ms              | none
+          300us..450us  | 1ms..2ms         | none
           c2, c3]       | c2, c3, c4]      | hosts: the ip of h1, which was 10.0.0.4
           port: 7000    | port: 7001       | service: port
           : durable     | : volatile       | paxos: durability
