@@ -50,6 +50,9 @@ public record Fabric(
     Baseline baseline,
     boolean countsOnlyLinks) {
 
+  /** The most hosts that a fabric file may have. */
+  public static final int HOSTS_MAX = 4_096;
+
   static final Latency CONTROLLER_LATENCY_DEFAULT = new Latency.Constant(1_000_000);
 
   public Fabric {
@@ -71,7 +74,7 @@ public record Fabric(
     others = List.copyOf(others);
     Set<String> nodes = new LinkedHashSet<>();
     switches.forEach(each -> declare(nodes, each.name()));
-    List<String> ofSwitches = List.copyOf(nodes);
+    Set<String> ofSwitches = new LinkedHashSet<>(nodes);
     hosts.forEach(each -> declare(nodes, each.name()));
     for (Host host : hosts) {
       Checks.known("switch of host " + host.name(), host.attachedTo(), ofSwitches);
@@ -240,7 +243,7 @@ public record Fabric(
 
   /** The links that do not lead to a host, in file order. */
   public List<Link> switchLinks() {
-    List<String> names = switches.stream().map(Switch::name).toList();
+    Set<String> names = new LinkedHashSet<>(switches.stream().map(Switch::name).toList());
     return links.stream()
         .filter(link -> names.contains(link.a()) && names.contains(link.b()))
         .toList();
@@ -266,6 +269,9 @@ public record Fabric(
    * every switch, host and link; see {@link #serves}.
    */
   public List<Fabric> perService() {
+    if (hasPaxos() && others.isEmpty()) {
+      return List.of(this);
+    }
     return services().stream()
         .map(each -> copy(mtuBytes, List.of(each), hosts, flows, pipeline))
         .toList();

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 final class Nodes {
 
   static final int SWITCHES_MAX = 512;
-  static final int HOSTS_MAX = 4_096;
 
   /**
    * A switch as declared.
@@ -100,7 +99,7 @@ final class Nodes {
       List<Entry> entries = hostList.list("a list of hosts");
       boolean anyPlain = entries.stream().anyMatch(Nodes::isPlain);
       entries.forEach(entry -> readHosts(entry, anyPlain));
-      refuseMore(hostList, hosts.size(), HOSTS_MAX, "hosts");
+      refuseMore(hostList, hosts.size(), Fabric.HOSTS_MAX, "hosts");
     }
   }
 

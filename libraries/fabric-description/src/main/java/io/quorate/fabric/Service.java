@@ -21,7 +21,7 @@ public record Service(
 
   public Service {
     Checks.within("UDP port of a service", udpPort, 1, 65_535);
-    Checks.within("replies that must agree", agree, MAJORITY, Nodes.HOSTS_MAX);
+    Checks.within("replies that must agree", agree, MAJORITY, Fabric.HOSTS_MAX);
   }
 
   /** How many of so many hosts must send a reply. */

@@ -110,7 +110,7 @@ final class ServiceReader {
     if (given == null || (given.isText() && given.word("a number").equals("majority"))) {
       return delivery == Service.Delivery.PACKETS ? Service.MAJORITY : 1;
     }
-    int agree = (int) Units.count(given, "replies", 1, Nodes.HOSTS_MAX);
+    int agree = (int) Units.count(given, "replies", 1, Fabric.HOSTS_MAX);
     if (agree > serviceHosts) {
       throw given.bad(
           agree + " replies must agree, but at most " + serviceHosts + " can arrive",

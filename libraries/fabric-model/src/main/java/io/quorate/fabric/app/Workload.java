@@ -2,6 +2,7 @@ package io.quorate.fabric.app;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.base.file.Units;
+import io.quorate.fabric.Fabric;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     request, 1..1000. With a rate, the most that a host may start, 1..4096
  * @param keys {@code keys}: distinct keys, 1..100000
  * @param readPercent {@code reads}: percentage of reads, 0..100
- * @param readers {@code readers}: the first n client hosts only read, 0..1000
- * @param askers {@code askers}: only the first n client hosts send requests, 1..1000
+ * @param readers {@code readers}: the first n client hosts only read, 0..4096
+ * @param askers {@code askers}: only the first n client hosts send requests, 1..4096
  * @param requests {@code requests}: requests per process, up to 1000000; 0 for no limit. With a
  *     rate, the requests of all clients of a service
  * @param puts {@code puts}: weight of puts among the writes, 0..1000
@@ -66,7 +67,7 @@ public record Workload(
           5,
           50,
           0,
-          1_000,
+          Fabric.HOSTS_MAX,
           0,
           5,
           1,
@@ -95,8 +96,8 @@ public record Workload(
     require(processesPerClient, 1, rate > 0 ? POOL_MAX : 1_000, "clients");
     require(keys, 1, 100_000, "keys");
     require(readPercent, 0, 100, "reads");
-    require(readers, 0, 1_000, "readers");
-    require(askers, 1, 1_000, "askers");
+    require(readers, 0, Fabric.HOSTS_MAX, "readers");
+    require(askers, 1, Fabric.HOSTS_MAX, "askers");
     require(requests, 0, 1_000_000, "requests");
     require(puts, 0, 1_000, "puts");
     require(appends, 0, 1_000, "appends");

@@ -79,7 +79,7 @@ class WorkloadTest {
         "kv:keys=5,clients=2,keys=6|setting keys is given twice; remove one of them",
         "kv:timeout=2h|timeout: \"2h\" is out of range",
         "kv:reads=101|reads is out of range",
-        "kv:readers=1001|readers is out of range",
+        "kv:readers=4097|readers is out of range",
         "kv:askers=0|askers is out of range",
         "kv:requests=1000001|requests is out of range",
         "kv:keys=9999999999999|keys is out of range",
