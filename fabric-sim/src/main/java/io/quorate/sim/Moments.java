@@ -5,8 +5,10 @@ import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedMoment;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,19 +34,18 @@ final class Moments {
   private final Map<Integer, Long> decided = new LinkedHashMap<>();
 
   /**
-   * Two descriptions of a fault: one with roles such as {@code leader}, and one with the members'
-   * names. Each ends with a space, so that a search by prefix matches only whole words.
-   */
-  private record Described(String written, String played) {}
-
-  /**
    * For each event that has triggered a fault and was specified with a role, such as {@code
    * leader}: the same event, specified with the name of the member that had the role.
    */
   private final Map<Moment, Moment> renamed = new LinkedHashMap<>();
 
-  private final List<Described> begun = new ArrayList<>();
-  private final List<Described> ended = new ArrayList<>();
+  /** How many faults have begun and ended, by each sequence of words that starts a description. */
+  private final Map<String, Integer> begun = new LinkedHashMap<>();
+
+  private final Map<String, Integer> ended = new LinkedHashMap<>();
+
+  /** Those sequences that have named a begun fault only by a role, such as {@code leader}. */
+  private final Set<String> withRoles = new LinkedHashSet<>();
 
   /** Those that are awaited, and when they came. */
   private final Map<Moment, @Nullable Long> awaited = new LinkedHashMap<>();
@@ -81,14 +82,14 @@ final class Moments {
 
   void begun(Fault written, Fault played) {
     String words = played.describe();
-    begun.add(new Described(written.describe() + " ", words + " "));
-    happened(new Moment.Begins(words, count(begun, words)));
+    Set<String> byRole = starts(written);
+    byRole.removeAll(starts(played));
+    withRoles.addAll(byRole);
+    happened(new Moment.Begins(words, add(begun, written, played)));
   }
 
   void ended(Fault written, Fault played) {
-    String words = played.describe();
-    ended.add(new Described(written.describe() + " ", words + " "));
-    happened(new Moment.Ends(words, count(ended, words)));
+    happened(new Moment.Ends(played.describe(), add(ended, written, played)));
   }
 
   /** Those that came, in their order. */
@@ -131,16 +132,10 @@ final class Moments {
 
   private boolean countsRoles(Moment moment) {
     return switch (moment) {
-      case Moment.Begins(String words, int _) -> matchesARole(words);
-      case Moment.Ends(String words, int _) -> matchesARole(words);
+      case Moment.Begins(String words, int _) -> withRoles.contains(words);
+      case Moment.Ends(String words, int _) -> withRoles.contains(words);
       case Moment.Leads _, Moment.Decided _, Moment.Resolved _ -> false;
     };
-  }
-
-  private boolean matchesARole(String words) {
-    String start = words + " ";
-    return begun.stream()
-        .anyMatch(each -> each.written.startsWith(start) && !each.played.startsWith(start));
   }
 
   private boolean hasCome(Moment moment) {
@@ -148,17 +143,27 @@ final class Moments {
       case Moment.Leads(int group, String member, int times) ->
           led.getOrDefault(new Moment.Leads(group, member, 1), 0) >= times;
       case Moment.Decided(int group, long slot) -> decided.getOrDefault(group, 0L) > slot;
-      case Moment.Begins(String words, int times) -> count(begun, words) >= times;
-      case Moment.Ends(String words, int times) -> count(ended, words) >= times;
+      case Moment.Begins(String words, int times) -> begun.getOrDefault(words, 0) >= times;
+      case Moment.Ends(String words, int times) -> ended.getOrDefault(words, 0) >= times;
       case Moment.Resolved _ -> false;
     };
   }
 
-  private static int count(List<Described> faults, String words) {
-    String start = words + " ";
-    return (int)
-        faults.stream()
-            .filter(each -> each.written.startsWith(start) || each.played.startsWith(start))
-            .count();
+  /** Counts a fault, and returns how many faults its played description now matches. */
+  private static int add(Map<String, Integer> counts, Fault written, Fault played) {
+    Set<String> starts = starts(written);
+    starts.addAll(starts(played));
+    starts.forEach(start -> counts.merge(start, 1, Integer::sum));
+    return counts.getOrDefault(played.describe(), 0);
+  }
+
+  /** The first word of the description, its first two words, and so on. */
+  private static Set<String> starts(Fault fault) {
+    String words = fault.describe() + " ";
+    Set<String> starts = new LinkedHashSet<>();
+    for (int end = words.indexOf(' '); end >= 0; end = words.indexOf(' ', end + 1)) {
+      starts.add(words.substring(0, end));
+    }
+    return starts;
   }
 }
