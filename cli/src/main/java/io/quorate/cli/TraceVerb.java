@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -171,14 +170,14 @@ final class TraceVerb implements Callable<Integer> {
     }
   }
 
-  private Predicate<TraceEvent> filter(long firstNs, long lastNs) {
-    TimelineFilter filter =
-        new TimelineFilter(
-            nodes, slots.min(), slots.max(), firstNs, lastNs, sends || kinds.contains(Kind.SEND));
-    return event ->
-        filter.shows(event)
-            && (kinds.isEmpty() || kinds.contains(event.kind()))
-            && (requests.isEmpty() || concernsRequests(event));
+  private TimelineFilter filter(long firstNs, long lastNs) {
+    return new TimelineFilter(
+        nodes, slots.min(), slots.max(), firstNs, lastNs, sends || kinds.contains(Kind.SEND));
+  }
+
+  private boolean isNamed(TraceEvent event) {
+    return (kinds.isEmpty() || kinds.contains(event.kind()))
+        && (requests.isEmpty() || concernsRequests(event));
   }
 
   private boolean concernsRequests(TraceEvent event) {
@@ -193,7 +192,9 @@ final class TraceVerb implements Callable<Integer> {
     Writer out = new BufferedWriter(console.out());
     try {
       out.append(style.legend(columnsWide)).append("\n\n");
-      if (Timeline.show(timeline, filter(fromNs, toNs), columns, columnsWide, style, out) == 0) {
+      if (Timeline.show(
+              timeline, filter(fromNs, toNs), this::isNamed, columns, columnsWide, style, out)
+          == 0) {
         out.append(Files.size(timeline) == 0 ? NO_EVENTS : "no events match").append('\n');
       }
       out.flush();
@@ -205,6 +206,7 @@ final class TraceVerb implements Callable<Integer> {
   private void export(Path timeline, List<String> columns, Path file) {
     ResultFile.requireReplaceable(
         "--perfetto", file, "a trace", start -> start.startsWith(PerfettoWriter.START));
+    TimelineFilter always = filter(0, Long.MAX_VALUE);
     long[] count = new long[1];
     try {
       AtomicFile.write(
@@ -212,7 +214,12 @@ final class TraceVerb implements Callable<Integer> {
           out ->
               count[0] =
                   PerfettoWriter.write(
-                      timeline, filter(0, Long.MAX_VALUE), fromNs, toNs, columns, out));
+                      timeline,
+                      event -> always.shows(event) && isNamed(event),
+                      fromNs,
+                      toNs,
+                      columns,
+                      out));
     } catch (UncheckedIOException e) {
       throw BadFile.whole(
           "--perfetto " + file,

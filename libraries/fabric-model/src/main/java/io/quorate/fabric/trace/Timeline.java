@@ -15,6 +15,9 @@ import java.util.function.Predicate;
 /** A recorded timeline, {@code timeline.jsonl}, shown on a terminal. */
 public final class Timeline {
 
+  /** Up to so many events are kept in memory, which saves a second reading of the file. */
+  private static final int KEPT_MAX = 50_000;
+
   private Timeline() {}
 
   /**
@@ -33,33 +36,53 @@ public final class Timeline {
       int width,
       TimelineStyle style,
       Appendable out) {
-    return show(file, filter::shows, nodes, width, style, out);
+    return show(file, filter, _ -> true, nodes, width, style, out);
   }
 
-  /** As above, for the events that any predicate accepts. */
+  /** As above, for those of the events that a further condition accepts. */
   public static long show(
       Path file,
-      Predicate<TraceEvent> filter,
+      TimelineFilter filter,
+      Predicate<TraceEvent> condition,
       List<String> nodes,
       int width,
       TimelineStyle style,
       Appendable out) {
-    TimelineView view = new TimelineView(out, columns(file, filter, nodes), width, style);
+    Predicate<TraceEvent> matches = event -> filter.shows(event) && condition.test(event);
+    Set<String> touched = new LinkedHashSet<>();
+    List<TraceEvent> kept = new ArrayList<>();
     List<TraceEvent> violations = new ArrayList<>();
-    long[] drawn = new long[1];
+    long[] count = new long[1];
     TimelineReader.read(
         file,
+        filter,
         event -> {
-          if (filter.test(event)) {
-            view.draw(event);
-            drawn[0]++;
+          if (matches.test(event)) {
+            touched.add(event.node());
+            touched.add(event.peer());
+            if (++count[0] <= KEPT_MAX) {
+              kept.add(event);
+            }
           }
           if (event.isViolation()) {
             violations.add(event);
           }
         });
+    TimelineView view = new TimelineView(out, columns(touched, nodes), width, style);
+    if (count[0] <= KEPT_MAX) {
+      kept.forEach(view::draw);
+    } else {
+      TimelineReader.read(
+          file,
+          filter,
+          event -> {
+            if (matches.test(event)) {
+              view.draw(event);
+            }
+          });
+    }
     listViolations(violations, width, out);
-    return drawn[0];
+    return count[0];
   }
 
   private static void listViolations(List<TraceEvent> violations, int width, Appendable out) {
@@ -76,16 +99,7 @@ public final class Timeline {
     }
   }
 
-  private static List<String> columns(Path file, Predicate<TraceEvent> filter, List<String> nodes) {
-    Set<String> touched = new LinkedHashSet<>();
-    TimelineReader.read(
-        file,
-        event -> {
-          if (filter.test(event)) {
-            touched.add(event.node());
-            touched.add(event.peer());
-          }
-        });
+  private static List<String> columns(Set<String> touched, List<String> nodes) {
     touched.remove("");
     List<String> columns = new ArrayList<>(nodes);
     columns.retainAll(touched);

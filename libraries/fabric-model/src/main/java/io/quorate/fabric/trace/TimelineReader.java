@@ -25,6 +25,11 @@ public final class TimelineReader {
   /** Maximum line length; typical lines have a few hundred characters. */
   private static final int LINE_CHARS_MAX = 100_000;
 
+  private static final int DIGITS_MAX = 18;
+  private static final String TIME = "{\"time\":";
+  private static final String NODE = ",\"node\":\"";
+  private static final String SLOT = "\"slot\"";
+
   private static final JsonFactory JSON = new JsonFactory();
 
   private final String file;
@@ -40,11 +45,19 @@ public final class TimelineReader {
    * @throws BadFile if the file is unreadable or malformed
    */
   public static void read(Path file, Consumer<TraceEvent> events) {
+    read(file, TimelineFilter.ALL, events);
+  }
+
+  /**
+   * As above, but may leave out events whose time or slot the filter rejects. Their lines are not
+   * parsed, which saves most of the work. Violations are never left out.
+   */
+  static void read(Path file, TimelineFilter wanted, Consumer<TraceEvent> events) {
     TimelineReader reader = new TimelineReader(file.toString());
     try (BufferedReader lines = TextFile.lines(file)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         reader.lineNumber++;
-        if (!line.isBlank()) {
+        if (!line.isBlank() && !isPlainlyOutside(line, wanted)) {
           events.accept(reader.event(line));
         }
       }
@@ -54,6 +67,41 @@ public final class TimelineReader {
       throw BadFile.whole(
           file.toString(), "cannot be read: " + FileErrors.of(file, e), "name a run directory");
     }
+  }
+
+  /** Judges only the lines of events at a node, as {@link TimelineWriter} writes them. */
+  private static boolean isPlainlyOutside(String line, TimelineFilter wanted) {
+    int timeEnd = line.startsWith(TIME) ? digitsEnd(line, TIME.length()) : -1;
+    if (timeEnd < 0 || !line.startsWith(NODE, timeEnd) || !line.endsWith("}")) {
+      return false;
+    }
+    long timeNs = Long.parseLong(line, TIME.length(), timeEnd, 10);
+    if (timeNs < wanted.fromNs() || timeNs > wanted.toNs()) {
+      return true;
+    }
+    if (wanted.slotMin() == TimelineFilter.ALL_SLOTS) {
+      return false;
+    }
+    int key = line.indexOf(SLOT, timeEnd);
+    if (key < 0) {
+      return true;
+    }
+    int slotStart = key + SLOT.length() + 1;
+    int slotEnd = digitsEnd(line, slotStart);
+    if (slotEnd < 0) {
+      return false;
+    }
+    long slot = Long.parseLong(line, slotStart, slotEnd, 10);
+    return slot < wanted.slotMin() || slot > wanted.slotMax();
+  }
+
+  /** Where a number ends; -1 if there is none, or if it may not fit a long. */
+  private static int digitsEnd(String line, int start) {
+    int end = start;
+    while (end < line.length() && line.charAt(end) >= '0' && line.charAt(end) <= '9') {
+      end++;
+    }
+    return end == start || end - start > DIGITS_MAX ? -1 : end;
   }
 
   private TraceEvent event(String line) {

@@ -209,6 +209,22 @@ class TimelineTest {
   }
 
   @Test
+  void only_the_events_of_the_wanted_slots_or_times_are_parsed() {
+    List<TraceEvent> ofSlot = new ArrayList<>();
+    List<TraceEvent> ofTime = new ArrayList<>();
+    long all = TimelineFilter.ALL_SLOTS;
+
+    TimelineReader.read(
+        recorded(), new TimelineFilter(List.of(), 16, 16, 0, Long.MAX_VALUE, true), ofSlot::add);
+    TimelineReader.read(
+        recorded(), new TimelineFilter(List.of(), all, all, 412_350, 415_020, true), ofTime::add);
+
+    // An event without a node may be a violation.
+    assertThat(ofSlot).containsExactly(EVENTS.get(6), EVENTS.getLast());
+    assertThat(ofTime).containsExactly(EVENTS.get(2), EVENTS.get(3), EVENTS.getLast());
+  }
+
+  @Test
   void the_legend_is_no_wider_than_it_may_be_and_divides_no_entry() {
     assertThat(TimelineStyle.ASCII.legend(60).lines())
         .containsExactly(
