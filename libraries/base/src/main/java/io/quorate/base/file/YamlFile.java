@@ -6,8 +6,7 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
@@ -16,6 +15,8 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
 import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
 /**
@@ -56,7 +57,9 @@ public final class YamlFile {
   private static void refuseLookalikes(TextFile file, UnaryOperator<String> part) {
     List<String> lines = file.text().lines().toList();
     for (int at = 0; at < lines.size(); at++) {
-      String found = Lookalikes.in(part.apply(COMMENT.matcher(lines.get(at)).replaceFirst("")));
+      String line = lines.get(at);
+      String plain = line.indexOf('#') < 0 ? line : COMMENT.matcher(line).replaceFirst("");
+      String found = Lookalikes.in(part.apply(plain));
       if (found != null) {
         throw BadFile.at(file.name(), at + 1, 1, found, "type the line again");
       }
@@ -74,9 +77,8 @@ public final class YamlFile {
             .setVersionFunction(version -> version)
             .build();
     try {
-      checkDepth(file, settings);
-      return new Compose(settings)
-          .composeString(file.text())
+      return new Composer(settings, new ShallowParser(file, settings))
+          .getSingleNode()
           .orElseThrow(() -> BadFile.whole(file.name(), "is empty", "start from an example"));
     } catch (MarkedYamlEngineException e) {
       throw syntax(file, e);
@@ -87,10 +89,19 @@ public final class YamlFile {
     }
   }
 
-  /** Checks the nesting depth with the event parser, which does not recurse. */
-  private static void checkDepth(TextFile file, LoadSettings settings) {
-    int depth = 0;
-    for (Event event : new Parse(settings).parseString(file.text())) {
+  /** Refuses a deep nesting before the composer recurses into it. */
+  private static final class ShallowParser extends ParserImpl {
+    private final String file;
+    private int depth;
+
+    ShallowParser(TextFile file, LoadSettings settings) {
+      super(settings, new StreamReader(settings, file.text()));
+      this.file = file.name();
+    }
+
+    @Override
+    public Event next() {
+      Event event = super.next();
       if (event instanceof CollectionStartEvent) {
         depth++;
       } else if (event instanceof CollectionEndEvent) {
@@ -99,12 +110,13 @@ public final class YamlFile {
       if (depth > DEPTH_MAX) {
         Mark mark = event.getStartMark().orElseThrow();
         throw BadFile.at(
-            file.name(),
+            file,
             mark.getLine() + 1,
             mark.getColumn() + 1,
             "nested deeper than " + DEPTH_MAX + " levels",
             "check the brackets and the indentation");
       }
+      return event;
     }
   }
 
