@@ -4,13 +4,11 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.operate.Rollout;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Participants;
-import io.quorate.fabric.plan.SteeringEdges;
 import io.quorate.fabric.switchcontrol.FlowReconciler;
 import io.quorate.fabric.switchcontrol.FlowUpdate;
 import io.quorate.fabric.time.EventTarget;
 import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,9 +38,6 @@ final class ControlPlane implements SwitchControl {
   /** From a leader's reconciler to another switch. */
   static final long REDIRECT_NS = 2_000_000;
 
-  /** The runs of a campaign differ in timeouts and limits, on which no entry depends. */
-  private static volatile @Nullable FlowBook lastBook;
-
   private final Simulator simulator;
   private final Fabric fabric;
   private final FlowBook book;
@@ -62,43 +57,9 @@ final class ControlPlane implements SwitchControl {
   ControlPlane(Simulator simulator, Fabric fabric) {
     this.simulator = simulator;
     this.fabric = fabric;
-    this.book = bookFor(fabric);
+    this.book = new FlowBook(fabric).withoutOtherApps();
     this.participants = book.initial();
     fabric.services().forEach(each -> rollouts.add(new Rollout(each.group())));
-  }
-
-  private static FlowBook bookFor(Fabric fabric) {
-    FlowBook book = lastBook;
-    if (book == null || !haveEqualFlows(book.fabric(), fabric)) {
-      book = new FlowBook(fabric).withoutOtherApps();
-      lastBook = book;
-    }
-    return book;
-  }
-
-  /**
-   * True if all that flow plans read is equal. A pipeline never is, because the code of a user's
-   * apps may have changed since the last run.
-   */
-  static boolean haveEqualFlows(Fabric one, Fabric other) {
-    return one.pipeline() == null
-        && one.group().id() == other.group().id()
-        && one.group().members().equals(other.group().members())
-        && Participants.initial(one.group()).equals(Participants.initial(other.group()))
-        && parts(one).equals(parts(other));
-  }
-
-  private static List<?> parts(Fabric of) {
-    return Arrays.asList(
-        of.name(),
-        of.service(),
-        of.switches(),
-        of.hosts(),
-        of.links(),
-        of.flows(),
-        of.others(),
-        of.pipeline(),
-        of.sampling());
   }
 
   /** Gives standby members the flows of the others, for good. Call before {@link #manage}. */
@@ -147,7 +108,7 @@ final class ControlPlane implements SwitchControl {
   }
 
   boolean pointsTo(int serviceIndex, int node) {
-    List<String> edges = SteeringEdges.of(fabric.perService().get(serviceIndex));
+    List<String> edges = book.plans().get(serviceIndex).edges();
     return Stream.concat(participants.get(serviceIndex).members().stream(), edges.stream())
         .allMatch(each -> agent(each).tables.pointsTo(serviceIndex, node));
   }
@@ -217,7 +178,7 @@ final class ControlPlane implements SwitchControl {
   }
 
   private FlowReconciler newReconciler(SwitchNode node) {
-    FlowReconciler reconciler = new FlowReconciler(fabric, node.name(), participants);
+    FlowReconciler reconciler = new FlowReconciler(book, node.name(), participants);
     reconciler.linksChanged(linksDown);
     return reconciler;
   }

@@ -67,6 +67,9 @@ public final class SimulatedFabric {
   private final List<Consumer<Cable>> cableWatchers = new ArrayList<>();
   private final List<GroupOperator> operators = new ArrayList<>();
 
+  /** By service index. */
+  private final List<Directory> directories = new ArrayList<>();
+
   /** By service index; empty for Paxos. */
   private final List<ProtocolGroup> protocolGroups = new ArrayList<>();
 
@@ -116,7 +119,7 @@ public final class SimulatedFabric {
             ? plane
             : new CombinedControl(plane, apps == null ? appController() : apps);
     List<Fabric> serviceFabrics = fabric.perService();
-    List<Directory> directories = serviceFabrics.stream().map(Directory::new).toList();
+    serviceFabrics.forEach(each -> directories.add(new Directory(each)));
     for (Switch each : fabric.switches()) {
       List<SimulatedInstance.Assignment> assignments = new ArrayList<>();
       for (int serviceIndex = 0; serviceIndex < serviceFabrics.size(); serviceIndex++) {
@@ -436,6 +439,11 @@ public final class SimulatedFabric {
   /** In the order of the fabric's services; empty unless a user's protocol has reads. */
   public List<ProtocolReaders> readers() {
     return List.copyOf(readers);
+  }
+
+  /** The directory of a service, which all its switches and clients share. */
+  public Directory directory(int serviceIndex) {
+    return directories.get(serviceIndex);
   }
 
   public Fabric description() {

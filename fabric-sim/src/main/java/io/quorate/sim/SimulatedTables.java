@@ -1,5 +1,7 @@
 package io.quorate.sim;
 
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Switch;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.FlowEntry;
@@ -12,12 +14,18 @@ import io.quorate.fabric.switchcontrol.FlowUpdate;
 import io.quorate.paxos.Ballot;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies flow updates to a simulated switch. It remembers what the entries were generated from, so
  * a check that finds no difference generates nothing.
+ *
+ * <p>In a large fabric, a switch gets its forwarding entries for a destination only when a frame
+ * needs them. Frames cannot tell the difference, and an idle switch costs little.
  */
 final class SimulatedTables {
 
@@ -42,12 +50,25 @@ final class SimulatedTables {
   /** What all other entries were generated from; null while the switch lacks them. */
   private FlowUpdate.@Nullable Synchronise installed;
 
+  /** The destinations that frames have asked for; null if the switch has the entries for all. */
+  private final @Nullable Set<Long> destinations;
+
   SimulatedTables(Simulator simulator, FlowBook book, SwitchNode node) {
     this.simulator = simulator;
     this.book = book;
     this.node = node;
     this.pipeline = node.pipeline();
     this.pointers = new Pointer[book.plans().size()];
+    this.destinations = fillsOnDemand(book, node.description()) ? new LinkedHashSet<>() : null;
+  }
+
+  /** A user's entries, apps and samplers may depend on whole tables. */
+  private static boolean fillsOnDemand(FlowBook book, Switch at) {
+    Fabric fabric = book.fabric();
+    return FlowPlan.isLarge(fabric)
+        && fabric.pipeline() == null
+        && fabric.sampling() == null
+        && book.written(at).equals(FlowBook.Entries.NONE);
   }
 
   /** The switch lost its entries; the next synchronisation installs all of them. */
@@ -109,11 +130,44 @@ final class SimulatedTables {
       point(i, wanted.leaders().get(i), wanted.participants().get(i));
     }
     if (reconfigured || !wanted.routes().equals(before.routes())) {
-      FlowBook.Entries forwarding =
-          book.forwarding(node.description(), wanted.routes(), wanted.participants());
+      FlowBook.Entries forwarding = forwarding(wanted);
       forwarding.groups().forEach(pipeline::putGroup);
       replace(FlowPlan.COOKIE_FORWARDING, forwarding.flows());
+      supplyFrom(wanted);
     }
+  }
+
+  private FlowBook.Entries forwarding(FlowUpdate.Synchronise wanted) {
+    Switch at = node.description();
+    if (destinations == null) {
+      return book.forwarding(at, wanted.routes(), wanted.participants());
+    }
+    return destinations.isEmpty()
+        ? FlowBook.Entries.NONE
+        : book.forwarding(at, wanted.routes(), wanted.participants(), destinations);
+  }
+
+  /** A destination without a way is not remembered, since a damaged frame may have any. */
+  private void supplyFrom(FlowUpdate.Synchronise wanted) {
+    Set<Long> asked = destinations;
+    if (asked == null) {
+      return;
+    }
+    pipeline.fillOnDemand(
+        book.plan().forwardingTable(),
+        (destination, groups, flows) -> {
+          FlowBook.Entries entries =
+              book.forwarding(
+                  node.description(),
+                  wanted.routes(),
+                  wanted.participants(),
+                  Collections.singleton(destination));
+          if (!entries.flows().isEmpty()) {
+            asked.add(destination);
+            entries.groups().forEach(groups);
+            entries.flows().forEach(flows);
+          }
+        });
   }
 
   /** Points the leader entries of one service to a node. */
@@ -133,11 +187,12 @@ final class SimulatedTables {
 
   private void install(FlowUpdate.Synchronise wanted) {
     FlowBook.Entries entries =
-        book.all(node.description(), wanted.leaders(), wanted.routes(), wanted.participants());
+        book.all(node.description(), wanted.leaders(), forwarding(wanted), wanted.participants());
     clearOwnEntries();
     entries.meters().forEach(meter -> pipeline.putMeter(meter, simulator.nowNs()));
     entries.groups().forEach(pipeline::putGroup);
     entries.flows().forEach(flow -> pipeline.add(flow, simulator.nowNs()));
+    supplyFrom(wanted);
     Arrays.setAll(
         pointers, i -> new Pointer(wanted.leaders().get(i), wanted.participants().get(i)));
   }

@@ -54,6 +54,7 @@ final class ServedClients {
   private final ServiceBound bound;
   private final Aftereffects aftereffects;
   private final List<Host> clients;
+  private final HealthyQuorum.Network network;
 
   /** By member, its last term. */
   private final Map<String, Term> terms = new LinkedHashMap<>();
@@ -71,6 +72,7 @@ final class ServedClients {
     this.service = service;
     this.fabric = service.serviceFabric;
     this.report = report;
+    this.network = new HealthyQuorum.Network(fabric);
     Workload workload = context.scenario.workload();
     this.bound =
         ServiceBound.of(
@@ -107,16 +109,17 @@ final class ServedClients {
     }
     service.members().forEach(member -> noteTerm(member, nowNs));
     if (nowNs - steadySinceNs > bound.withLeaderNs()) {
-      for (ClientProcesses each : service.clients) {
+      for (int place = 0; place < service.clients.size(); place++) {
+        ClientProcesses each = service.clients.get(place);
         if (nowNs - each.waitingSinceNs() > bound.withLeaderNs()) {
-          judge(clients.get(service.clients.indexOf(each)), each, now);
+          judge(clients.get(place), each, now);
         }
       }
     }
   }
 
   private void judge(Host client, ClientProcesses processes, Seen now) {
-    HealthyQuorum quorum = new HealthyQuorum(fabric, now.conditions());
+    HealthyQuorum quorum = network.under(now.conditions());
     List<Host> servers =
         now.hosts().stream().filter(host -> quorum.canAnswer(host, client)).toList();
     if (!quorum.serves(client) || !suffice(withReply(servers, processes))) {
@@ -161,7 +164,7 @@ final class ServedClients {
 
   private void noteLosses(HealthyQuorum.Conditions until, long nowNs) {
     if (RetryIds.of(context.scenario.application()) != null) {
-      HealthyQuorum quorum = new HealthyQuorum(fabric, until);
+      HealthyQuorum quorum = network.under(until);
       fabric.hosts().stream()
           .filter(host -> fabric.serves(host) && !quorum.isPlugged(host))
           .forEach(host -> unpluggedNs.put(host, nowNs));

@@ -151,7 +151,7 @@ final class ServiceRun {
         context.simulator,
         random,
         host,
-        serviceFabric,
+        context.fabric.directory(serviceIndex),
         context.scenario.application(),
         context.scenario.workload(),
         records,

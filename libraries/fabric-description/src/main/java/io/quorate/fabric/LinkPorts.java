@@ -1,6 +1,7 @@
 package io.quorate.fabric;
 
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,44 +18,47 @@ public final class LinkPorts {
   /** No link is plugged into this port, by which a switch's own programs send. */
   public static final int PAXOS_PORT = PortNumberReader.PAXOS;
 
-  private record LinkEnd(String link, String node) {}
-
   private record NodePort(String node, int number) {}
 
-  private final Map<LinkEnd, Integer> ports = new LinkedHashMap<>();
-  private final Map<NodePort, Link> links = new LinkedHashMap<>();
+  /** By node, and then by the link's name or the port's number. */
+  private final Map<String, Map<String, Integer>> ports = new LinkedHashMap<>();
+
+  private final Map<String, Map<Integer, Link>> links = new LinkedHashMap<>();
 
   private final Set<NodePort> tunnels = new LinkedHashSet<>();
 
   /** Throws {@link IllegalArgumentException} if a switch has no port for one of its links. */
   public LinkPorts(Fabric fabric) {
-    Set<String> switches = new LinkedHashSet<>();
-    Map<List<String>, ArrayDeque<Integer>> free = new LinkedHashMap<>();
+    Map<String, List<Switch.Port>> free = new LinkedHashMap<>();
     for (Switch each : fabric.switches()) {
-      switches.add(each.name());
+      free.put(each.name(), new ArrayList<>(each.ports()));
       for (Switch.Port port : each.ports()) {
-        free.computeIfAbsent(List.of(each.name(), port.peer()), _ -> new ArrayDeque<>())
-            .add(port.number());
         if (port.tunnel() != null) {
           tunnels.add(new NodePort(each.name(), port.number()));
         }
       }
     }
-    Map<String, Integer> hostPorts = new LinkedHashMap<>();
     for (Link link : fabric.links()) {
-      for (String node : List.of(link.a(), link.b())) {
-        String peer = peer(link, node);
-        Integer number =
-            switches.contains(node)
-                ? free.getOrDefault(List.of(node, peer), new ArrayDeque<>()).poll()
-                : hostPorts.merge(node, 1, Integer::sum);
-        if (number == null) {
-          throw new IllegalArgumentException("switch " + node + " has no port to " + peer);
-        }
-        ports.put(new LinkEnd(link.name(), node), number);
-        links.put(new NodePort(node, number), link);
+      plug(link, link.a(), free.get(link.a()));
+      plug(link, link.b(), free.get(link.b()));
+    }
+  }
+
+  /** {@code free} is null for a host. */
+  private void plug(Link link, String node, @Nullable List<Switch.Port> free) {
+    Map<Integer, Link> own = links.computeIfAbsent(node, _ -> new LinkedHashMap<>());
+    int number = free == null ? own.size() + 1 : take(free, node, peer(link, node));
+    own.put(number, link);
+    ports.computeIfAbsent(node, _ -> new LinkedHashMap<>()).put(link.name(), number);
+  }
+
+  private static int take(List<Switch.Port> free, String node, String peer) {
+    for (int i = 0; i < free.size(); i++) {
+      if (free.get(i).peer().equals(peer)) {
+        return free.remove(i).number();
       }
     }
+    throw new IllegalArgumentException("switch " + node + " has no port to " + peer);
   }
 
   /** The other end of a link. */
@@ -64,7 +68,8 @@ public final class LinkPorts {
 
   /** The port of one end of a link. */
   public int port(Link link, String node) {
-    return Objects.requireNonNull(ports.get(new LinkEnd(link.name(), node)), link.name());
+    return Objects.requireNonNull(
+        ports.getOrDefault(node, Collections.emptyMap()).get(link.name()), link.name());
   }
 
   /** True if the port's link is monitored by BFD. */
@@ -75,7 +80,7 @@ public final class LinkPorts {
 
   /** Null if nothing is plugged into the port. */
   public @Nullable Link link(String node, int port) {
-    return links.get(new NodePort(node, port));
+    return links.getOrDefault(node, Collections.emptyMap()).get(port);
   }
 
   /** True for a port of the underlay, whose link ends at a tunnel port. */

@@ -58,6 +58,7 @@ final class Wiring {
   private final Nodes nodes;
   private final long bfdDefaultNs;
   private final DeclaredNames linkNames = new DeclaredNames("a link");
+  private final Map<String, HostDraft> hosts = new LinkedHashMap<>();
   private final List<Link> links = new ArrayList<>();
 
   /** For each node, the other end of each of its links, in link order. */
@@ -72,6 +73,7 @@ final class Wiring {
    */
   Wiring(Nodes nodes, @Nullable Entry linkList, @Nullable Entry bfd, boolean spansMachines) {
     this.nodes = nodes;
+    nodes.hosts().forEach(host -> hosts.put(host.name(), host));
     this.bfdDefaultNs = bfd != null ? bfdIntervalNs(bfd) : spansMachines ? BFD_NS_MIN : 0;
     if (linkList != null) {
       for (Entry entry : linkList.list("a list of links")) {
@@ -139,11 +141,8 @@ final class Wiring {
     Entry backup = fields.get("backup");
     boolean spare = backup != null && backup.yesOrNo();
     Entry bfd = fields.get("bfd");
-    boolean onlyLink =
-        ofHost
-            && nodes.hosts().stream()
-                .anyMatch(
-                    host -> List.of(a, b).contains(host.name()) && host.switches().size() == 1);
+    HostDraft host = hosts.get(nodes.isSwitch(a) ? b : a);
+    boolean onlyLink = host != null && host.switches().size() == 1;
     if (onlyLink && bfd != null) {
       throw bfd.bad("a host with one link does not run BFD", "remove it");
     }
@@ -172,10 +171,9 @@ final class Wiring {
     if (!nodes.isSwitch(a) && !nodes.isSwitch(b)) {
       throw second.bad("two hosts cannot be linked directly", "attach each to a switch");
     }
-    for (HostDraft host : nodes.hosts()) {
-      if (host.name().equals(a) || host.name().equals(b)) {
-        requireUnwired(second, host, host.name().equals(a) ? b : a);
-      }
+    HostDraft host = hosts.get(nodes.isSwitch(a) ? b : a);
+    if (host != null) {
+      requireUnwired(second, host, nodes.isSwitch(a) ? a : b);
     }
   }
 

@@ -9,6 +9,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.client.OfferedRate;
+import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.trace.TraceLog;
 import io.quorate.fabric.verdict.DeclaredModels;
 import io.quorate.ovs.topology.LiveNames;
@@ -70,7 +71,7 @@ final class HostClients {
             agenda,
             random,
             host,
-            serviceFabric,
+            new Directory(serviceFabric),
             config.application(),
             config.workload(),
             records,

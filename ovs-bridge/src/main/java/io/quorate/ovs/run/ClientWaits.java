@@ -109,8 +109,8 @@ final class ClientWaits {
     Set<String> down = new HashSet<>();
     fabric.switchLinks().stream().filter(this::isDown).forEach(link -> down.add(link.name()));
     HealthyQuorum quorum =
-        new HealthyQuorum(
-            fabric, new HealthyQuorum.Conditions(active, sick, down, fabric.group().initial()));
+        new HealthyQuorum.Network(fabric)
+            .under(new HealthyQuorum.Conditions(active, sick, down, fabric.group().initial()));
     return !isReconfigured
         && fabric.hosts().stream()
             .filter(host -> host.role() == Host.Role.CLIENT)

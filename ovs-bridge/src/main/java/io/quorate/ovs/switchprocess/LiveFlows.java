@@ -92,7 +92,7 @@ final class LiveFlows implements AutoCloseable {
     this.graceEndNs = System.nanoTime() + (isRestart ? RESTART_GRACE_NS : FIRST_GRACE_NS);
     this.book = new FlowBook(live.fabric()).withoutOtherApps();
     this.reconciler =
-        new FlowReconciler(live.fabric(), of.name(), ParticipantsFile.read(live, book.initial()));
+        new FlowReconciler(book, of.name(), ParticipantsFile.read(live, book.initial()));
     this.thread =
         Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("flows " + of.name()).unstarted(task));

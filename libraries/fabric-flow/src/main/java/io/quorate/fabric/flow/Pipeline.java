@@ -37,6 +37,8 @@ public final class Pipeline {
   private final LearnedAddresses addresses = new LearnedAddresses();
   private final ConnectionTable connections = new ConnectionTable();
   private final PipelineExecution execution;
+  private @Nullable Supply supply;
+  private int suppliedTable;
   private boolean running;
   private int flows;
   private long frames;
@@ -45,8 +47,23 @@ public final class Pipeline {
   private long overLimit;
   private long unlearned;
 
+  /** Gives a table its entries for an Ethernet destination when the first frame needs them. */
+  public interface Supply {
+    /** Passes groups before the flows that name them, and only flows that the table lacks. */
+    void entriesFor(long destination, Consumer<Group> groups, Consumer<Flow> flows);
+  }
+
   public Pipeline(Datapath datapath) {
     this.execution = new PipelineExecution(this, datapath);
+  }
+
+  /**
+   * Until {@link #clear}, a lookup that finds nothing in this table asks the supply and tries
+   * again. All entries of the table must match one destination exactly.
+   */
+  public void fillOnDemand(int table, Supply entries) {
+    suppliedTable = table;
+    supply = entries;
   }
 
   /** Sets the observer of all frames. Without one, {@code sample} actions do nothing. */
@@ -241,6 +258,7 @@ public final class Pipeline {
   public void clear() {
     begin();
     Arrays.fill(tables, null);
+    supply = null;
     groups.clear();
     meters.clear();
     addresses.clear();
@@ -261,6 +279,10 @@ public final class Pipeline {
    */
   public void putGroup(Group group) {
     begin();
+    store(group);
+  }
+
+  private void store(Group group) {
     if (groups.size() == GROUPS_MAX && !groups.containsKey(group.id())) {
       throw new IllegalStateException("more than " + GROUPS_MAX + " groups");
     }
@@ -342,9 +364,13 @@ public final class Pipeline {
     return new PipelineCounters(frames, misses, silent, overLimit, unlearned);
   }
 
-  @Nullable FlowEntry lookup(int number, FlowKey key, byte[] frame) {
+  @Nullable FlowEntry lookup(int number, FlowKey key, byte[] frame, long nowNs) {
     FlowTable table = tables[number];
     FlowEntry entry = table == null ? null : table.lookup(key, frame);
+    if (entry == null && supply != null && number == suppliedTable) {
+      supply.entriesFor(key.get(Field.ETH_DST), this::store, flow -> insert(flow, nowNs));
+      entry = table(number).lookup(key, frame);
+    }
     if (entry == null) {
       misses++;
     }

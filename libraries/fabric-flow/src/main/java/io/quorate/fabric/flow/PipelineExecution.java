@@ -153,7 +153,7 @@ final class PipelineExecution {
   private @Nullable FlowEntry lookup(int number, int port) {
     int inPort = key.inPort();
     key.setInPort(port);
-    FlowEntry entry = pipeline.lookup(number, key, frame.bytes());
+    FlowEntry entry = pipeline.lookup(number, key, frame.bytes(), nowNs);
     if (tracer != null) {
       key.readPayload(frame.bytes());
       tracer.lookedUp(number, entry, key);

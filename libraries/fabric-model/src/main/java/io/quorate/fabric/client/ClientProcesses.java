@@ -14,6 +14,7 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.time.Agenda;
 import io.quorate.fabric.trace.TraceLog;
 import io.quorate.spi.StreamService;
@@ -101,7 +102,9 @@ public final class ClientProcesses {
     List<ListedRequest> listed = Objects.requireNonNullElse(workload.listed(), List.of());
     Set<String> named =
         listed.stream().map(ListedRequest::client).collect(Collectors.toCollection(TreeSet::new));
-    return all.filter(index -> named.contains(names.apply(index)));
+    return named.isEmpty()
+        ? IntStream.empty()
+        : all.filter(index -> named.contains(names.apply(index)));
   }
 
   private ClosedLoopClient add(int index) {
@@ -199,12 +202,13 @@ public final class ClientProcesses {
       Agenda agenda,
       SeededRandom random,
       ClientHost host,
-      Fabric serviceFabric,
+      Directory directory,
       Application application,
       Workload workload,
       Records records,
       int firstProcess,
       int firstNumber) {
+    Fabric serviceFabric = directory.fabric();
     Service service = serviceFabric.service();
     ServiceAddress address = new ServiceAddress(service.ipv4(), service.udpPort());
     return new ClientProcesses(
@@ -214,7 +218,7 @@ public final class ClientProcesses {
         service.delivery() == Service.Delivery.PACKETS
             ? packetChannels(agenda, host, address, application, workload)
             : sessionChannels(
-                SteeredHost.of(host, serviceFabric, agenda),
+                SteeredHost.of(host, directory, agenda),
                 serviceFabric,
                 application,
                 workload,

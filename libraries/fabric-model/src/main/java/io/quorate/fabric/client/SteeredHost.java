@@ -1,7 +1,7 @@
 package io.quorate.fabric.client;
 
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.WayToLeader;
 import io.quorate.fabric.time.Agenda;
 import io.quorate.paxos.Value;
@@ -10,9 +10,9 @@ import io.quorate.paxos.message.Message;
 /** A host whose native requests to one group take the {@link WayToLeader}. */
 record SteeredHost(ClientHost host, WayToLeader way, Agenda agenda) implements ClientHost {
 
-  static SteeredHost of(ClientHost host, Fabric serviceFabric, Agenda agenda) {
-    String edge = serviceFabric.host(host.name()).attachedTo();
-    return new SteeredHost(host, WayToLeader.from(edge, serviceFabric), agenda);
+  static SteeredHost of(ClientHost host, Directory directory, Agenda agenda) {
+    String edge = directory.fabric().host(host.name()).attachedTo();
+    return new SteeredHost(host, directory.wayToLeader(edge), agenda);
   }
 
   @Override

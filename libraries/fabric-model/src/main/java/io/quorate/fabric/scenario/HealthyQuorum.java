@@ -3,16 +3,17 @@ package io.quorate.fabric.scenario;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FrameHarm;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.plan.Routes;
 import io.quorate.fabric.plan.SteeringEdges;
 import io.quorate.paxos.Configuration;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -35,30 +36,63 @@ public final class HealthyQuorum {
   public record Conditions(
       List<Fault> faults, Set<String> sick, Set<String> linksDown, Configuration configuration) {}
 
+  /** What no fault changes. Make it once, and ask it about each of the conditions. */
+  public static final class Network {
+    private final Fabric fabric;
+    private final Routes routes;
+    private final Set<String> steeringEdges;
+
+    /** By the name of a switch or host. */
+    private final Map<String, List<Link>> links = new LinkedHashMap<>();
+
+    /** {@code fabric} is as one service sees it. */
+    public Network(Fabric fabric) {
+      this.fabric = fabric;
+      this.routes = new Routes(fabric, _ -> true);
+      this.steeringEdges = new LinkedHashSet<>(SteeringEdges.of(fabric));
+      for (Link link : fabric.links()) {
+        links.computeIfAbsent(link.a(), _ -> new ArrayList<>()).add(link);
+        links.computeIfAbsent(link.b(), _ -> new ArrayList<>()).add(link);
+      }
+    }
+
+    public HealthyQuorum under(Conditions now) {
+      return new HealthyQuorum(this, now, false);
+    }
+  }
+
+  private final Network network;
   private final Fabric fabric;
   private final Conditions now;
   private final boolean acceptsLossyLinks;
   private final Routes routes;
-  private final LinkPorts plugs;
   private final Participants participants;
 
-  /** {@code fabric} is as one service sees it. */
-  public HealthyQuorum(Fabric fabric, Conditions now) {
-    this(fabric, now, false);
-  }
+  /** The switches that forward nothing. */
+  private final Set<String> stopped = new LinkedHashSet<>();
+
+  /** What {@link #hasWay} has found, by the two switches. */
+  private final Map<List<String>, Boolean> ways = new LinkedHashMap<>();
 
   /**
    * Prepares to check whether a quorum of members is reachable despite the current faults. With
    * {@code acceptsLossyLinks}, a link counts as usable even if the fabric file gives it packet
    * loss.
    */
-  HealthyQuorum(Fabric fabric, Conditions now, boolean acceptsLossyLinks) {
+  HealthyQuorum(Network network, Conditions now, boolean acceptsLossyLinks) {
     this.acceptsLossyLinks = acceptsLossyLinks;
-    this.fabric = fabric;
+    this.network = network;
+    this.fabric = network.fabric;
     this.now = now;
-    this.routes = new Routes(fabric, link -> !now.linksDown().contains(link.name()));
-    this.plugs = new LinkPorts(fabric);
+    this.routes = network.routes.withLinksDown(now.linksDown());
     this.participants = Participants.of(fabric.group(), List.of(now.configuration()));
+    for (Fault fault : now.faults()) {
+      switch (fault) {
+        case Fault.Crash _, Fault.Pause _, Fault.ControllerCut _ -> stopped.add(fault.target());
+        case Fault.DataPlaneDown _ -> fabric.switches().forEach(each -> stopped.add(each.name()));
+        default -> {}
+      }
+    }
   }
 
   public boolean isHealthy(String member) {
@@ -130,9 +164,7 @@ public final class HealthyQuorum {
   private boolean reaches(Host client, String member) {
     String edge = client.attachedTo();
     String entry =
-        SteeringEdges.of(fabric).contains(edge)
-            ? edge
-            : routes.nearest(edge, participants.members());
+        network.steeringEdges.contains(edge) ? edge : routes.nearest(edge, participants.members());
     return isPlugged(client)
         && hasWay(edge, entry)
         && hasWay(entry, member)
@@ -144,32 +176,23 @@ public final class HealthyQuorum {
   }
 
   private boolean hasWay(String from, String to) {
-    String at = from;
-    while (forwards(at) && !at.equals(to) && routes.reaches(at, to)) {
-      Link link = Objects.requireNonNull(plugs.link(at, routes.ports(at, to).getFirst()));
-      if (!carries(link)) {
-        return false;
-      }
-      at = LinkPorts.peer(link, at);
-    }
-    return at.equals(to) && forwards(at);
+    return ways.computeIfAbsent(
+        List.of(from, to),
+        _ ->
+            !stopped.contains(from)
+                && routes
+                    .path(from, to)
+                    .map(path -> path.stream().allMatch(this::leadsOn))
+                    .orElse(false));
+  }
+
+  private boolean leadsOn(Link link) {
+    return !stopped.contains(link.a()) && !stopped.contains(link.b()) && carries(link);
   }
 
   /** True if the host's own links carry frames. */
   public boolean isPlugged(Host host) {
-    return fabric.links().stream()
-        .filter(link -> link.a().equals(host.name()) || link.b().equals(host.name()))
-        .allMatch(this::carries);
-  }
-
-  private boolean forwards(String name) {
-    return Collections.disjoint(
-        now.faults(),
-        List.of(
-            new Fault.Crash(name),
-            new Fault.Pause(name),
-            new Fault.ControllerCut(name),
-            new Fault.DataPlaneDown()));
+    return network.links.getOrDefault(host.name(), List.of()).stream().allMatch(this::carries);
   }
 
   private boolean carries(Link link) {

@@ -9,7 +9,10 @@ import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -73,6 +76,11 @@ public final class WaitCauses {
   private final Fabric fabric;
   private final Setting setting;
   private final List<Host> clients;
+  private final HealthyQuorum.Network network;
+
+  /** By fault, the links between switches that it stops. */
+  private final Map<Fault, List<Link>> stoppedLinks = new LinkedHashMap<>();
+
   private final List<Need> alwaysNeeded =
       List.of(
           new Need(
@@ -93,6 +101,7 @@ public final class WaitCauses {
   WaitCauses(Fabric fabric, Setting setting) {
     this.fabric = fabric;
     this.setting = setting;
+    this.network = new HealthyQuorum.Network(fabric);
     this.clients = fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).toList();
   }
 
@@ -260,16 +269,24 @@ public final class WaitCauses {
       }
       onPaths.add(fault);
       boolean takesCarrier = FaultEffect.DROPS_CARRIER.isOf(fault);
-      fabric.switchLinks().stream()
-          .filter(link -> stops(fault, link) && (takesCarrier || noticed.test(timed, link)))
+      stoppedLinks.computeIfAbsent(fault, this::linksStoppedBy).stream()
+          .filter(link -> takesCarrier || noticed.test(timed, link))
           .forEach(link -> down.add(link.name()));
     }
     HealthyQuorum quorum =
         new HealthyQuorum(
-            fabric,
+            network,
             new HealthyQuorum.Conditions(onPaths, sick, down, period.configuration()),
             true);
-    return clients.stream().allMatch(client -> need.isMet().test(quorum, client));
+    // The clients of one switch fare alike, unless their own links fail.
+    Set<String> asked = new LinkedHashSet<>();
+    return clients.stream()
+        .filter(client -> !quorum.isPlugged(client) || asked.add(client.attachedTo()))
+        .allMatch(client -> need.isMet().test(quorum, client));
+  }
+
+  private List<Link> linksStoppedBy(Fault fault) {
+    return fabric.switchLinks().stream().filter(link -> stops(fault, link)).toList();
   }
 
   private boolean hasRealProcesses() {

@@ -1,7 +1,7 @@
 package io.quorate.fabric.switchcontrol;
 
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.plan.Routes;
 import io.quorate.fabric.plan.SteeringEdges;
@@ -55,15 +55,11 @@ public final class FlowReconciler {
 
   private record Target(String switchName, int serviceIndex) {}
 
-  private final Fabric fabric;
+  private final FlowBook book;
   private final String switchName;
   private final List<Trust> trusts = new ArrayList<>();
 
-  /** By service index. */
-  private final List<List<String>> edges;
-
   private List<Participants> participants;
-  private Set<String> linksDown = new LinkedHashSet<>();
   private Routes routes;
 
   /** The switches to redirect now, or to release if this one does not lead. */
@@ -79,12 +75,11 @@ public final class FlowReconciler {
    * Starts with no leaders and all links up. The first update installs the tables, and the next
    * ones release what an earlier process of this switch may have claimed.
    */
-  public FlowReconciler(Fabric fabric, String switchName, List<Participants> participants) {
-    this.fabric = fabric;
+  public FlowReconciler(FlowBook book, String switchName, List<Participants> participants) {
+    this.book = book;
     this.switchName = switchName;
     this.participants = List.copyOf(participants);
-    this.routes = new Routes(fabric, _ -> true);
-    this.edges = fabric.perService().stream().map(SteeringEdges::of).toList();
+    this.routes = book.routes();
     for (int serviceIndex = 0; serviceIndex < participants.size(); serviceIndex++) {
       trusts.add(new Trust(group(serviceIndex).node(switchName), null));
       if (trusts.getLast().self() > 0) {
@@ -94,7 +89,7 @@ public final class FlowReconciler {
   }
 
   private PaxosGroup group(int serviceIndex) {
-    return fabric.services().get(serviceIndex).group();
+    return book.fabric().services().get(serviceIndex).group();
   }
 
   /** The node that the switch's replica trusts, for each service; 0 for none. */
@@ -122,7 +117,7 @@ public final class FlowReconciler {
 
   /** Adds the edges too. The own switch comes last: its check has pointed it already. */
   private void enqueue(int serviceIndex, List<String> switches) {
-    Stream.concat(switches.stream(), edges.get(serviceIndex).stream())
+    Stream.concat(switches.stream(), book.plans().get(serviceIndex).edges().stream())
         .sorted(Comparator.comparing(switchName::equals))
         .forEach(each -> unsent.add(new Target(each, serviceIndex)));
   }
@@ -135,9 +130,8 @@ public final class FlowReconciler {
 
   /** The names of all links between switches that have no carrier. */
   public void linksChanged(Set<String> down) {
-    if (!down.equals(linksDown)) {
-      linksDown = new LinkedHashSet<>(down);
-      routes = new Routes(fabric, link -> !down.contains(link.name()));
+    if (!down.equals(routes.linksDown())) {
+      routes = book.routes().withLinksDown(down);
       changed = true;
     }
   }

@@ -146,7 +146,7 @@ public final class SwitchInstance {
   }
 
   WayToLeader newWayToLeader() {
-    return WayToLeader.from(setup.at().name(), setup.directory().fabric());
+    return setup.directory().wayToLeader(setup.at().name());
   }
 
   /** Paxos node id; 0 if the switch is not a member. */

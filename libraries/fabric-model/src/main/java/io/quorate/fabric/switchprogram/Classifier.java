@@ -7,6 +7,7 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.paxos.wire.Decoder;
 import io.quorate.paxos.wire.EtherType;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -20,7 +21,8 @@ public final class Classifier {
   private final Map<Integer, Integer> indexOfIpv4 = new LinkedHashMap<>();
 
   public Classifier(Fabric fabric) {
-    for (Fabric serviceFabric : fabric.perService()) {
+    this.services = fabric.services().size();
+    for (Fabric serviceFabric : services == 1 ? List.<Fabric>of() : fabric.perService()) {
       int index = indexOfGroup.size();
       indexOfGroup.put(serviceFabric.group().id(), index);
       indexOfIpv4.put(serviceFabric.service().ipv4(), index);
@@ -30,7 +32,6 @@ public final class Classifier {
         }
       }
     }
-    this.services = indexOfGroup.size();
   }
 
   /**

@@ -14,6 +14,7 @@ public final class Directory {
   private final Fabric fabric;
   private final Long2ObjectHashMap<Host> byIpv4 = new Long2ObjectHashMap<>();
   private final List<Host> serviceHosts = new ArrayList<>();
+  private WayToLeader.@Nullable Edges edges;
 
   public Directory(Fabric fabric) {
     this.fabric = fabric;
@@ -50,5 +51,13 @@ public final class Directory {
   public @Nullable Host client(int ipv4) {
     Host host = byIpv4.get(ipv4);
     return host != null && host.role() == Host.Role.CLIENT ? host : null;
+  }
+
+  /** A new way for the requests that enter at a switch. */
+  public synchronized WayToLeader wayToLeader(String edge) {
+    if (edges == null) {
+      edges = new WayToLeader.Edges(fabric);
+    }
+    return edges.from(edge);
   }
 }

@@ -4,6 +4,8 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.plan.SteeringEdges;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /**
  * Chooses the address of the requests that enter at one edge. They go straight to the leader. If no
@@ -36,24 +38,37 @@ public final class WayToLeader {
     this.silenceNs = silenceNs;
   }
 
-  /** {@code fabric} is as one service sees it. */
-  public static WayToLeader from(String edge, Fabric fabric) {
-    return new WayToLeader(
-        fabric.group().id(), SteeringEdges.of(fabric).contains(edge) ? silenceNs(fabric) : 0);
-  }
+  /** What the ways of all edges to one service follow from. */
+  public static final class Edges {
+    private final int group;
+    private final Set<String> steering;
+    private final long silenceNs;
 
-  /** A distant edge must not take the time of an ordinary request for a silence. */
-  private static long silenceNs(Fabric fabric) {
-    return Math.max(
-        fabric.group().electionTicksMax() * fabric.group().tickNs(),
-        new RoundTrips(fabric).requestNs() / SILENCES);
+    /** {@code fabric} is as one service sees it. */
+    public Edges(Fabric fabric) {
+      this.group = fabric.group().id();
+      this.steering = new LinkedHashSet<>(SteeringEdges.of(fabric));
+      this.silenceNs = steering.isEmpty() ? 0 : silenceNs(fabric);
+    }
+
+    /** A distant edge must not take the time of an ordinary request for a silence. */
+    private static long silenceNs(Fabric fabric) {
+      return Math.max(
+          fabric.group().electionTicksMax() * fabric.group().tickNs(),
+          new RoundTrips(fabric).requestNs() / SILENCES);
+    }
+
+    public WayToLeader from(String edge) {
+      return new WayToLeader(group, steering.contains(edge) ? silenceNs : 0);
+    }
   }
 
   /**
    * The longest that unanswered requests keep their way, if they are sent every {@code retryNs}.
    */
   public static long changeNs(Fabric fabric, long retryNs) {
-    return SteeringEdges.of(fabric).isEmpty() ? 0 : SILENCES * (silenceNs(fabric) + retryNs);
+    Edges edges = new Edges(fabric);
+    return edges.steering.isEmpty() ? 0 : SILENCES * (edges.silenceNs + retryNs);
   }
 
   /** True for the address that senders give their requests. */

@@ -5,6 +5,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.CountedFlow;
+import io.quorate.fabric.plan.FlowPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ public record Comparison(
           "is a run of a different fabric from " + run,
           "give two runs of the same fabric");
     }
-    return new Comparing().compare(run, other, switchNames(fabric));
+    return new Comparing(FlowPlan.isLarge(fabric)).compare(run, other, switchNames(fabric));
   }
 
   /** Compares rewritten files, because versions may format the same fabric differently. */
@@ -110,7 +111,12 @@ public record Comparison(
   private static final class Comparing {
     private final List<String> differences = new ArrayList<>();
     private final List<Pair> pairs = new ArrayList<>();
+    private final boolean isLarge;
     private int slots;
+
+    Comparing(boolean isLarge) {
+      this.isLarge = isLarge;
+    }
 
     Comparison compare(Path run, Path other, Set<String> switchNames) {
       slots(SlotsFile.read(run), SlotsFile.read(other));
@@ -176,7 +182,9 @@ public record Comparison(
     }
 
     private void only(String switchName, CountedFlow flow, String which) {
-      if (Counting.of(flow.flow()) != Counting.RETURNS) {
+      boolean isSpared =
+          isLarge && flow.packets() == 0 && flow.flow().cookie() == FlowPlan.COOKIE_FORWARDING;
+      if (Counting.of(flow.flow()) != Counting.RETURNS && !isSpared) {
         differ(switchName + " " + flow.flow() + ": only in the " + which + " run");
       }
     }

@@ -20,7 +20,7 @@ final class HealthyQuorumTest {
     HealthyQuorum.Conditions now =
         new HealthyQuorum.Conditions(
             List.of(faults), Set.of(), linksDown, FABRIC.group().initial());
-    return new HealthyQuorum(FABRIC, now).serves(FABRIC.host("c1"));
+    return new HealthyQuorum.Network(FABRIC).under(now).serves(FABRIC.host("c1"));
   }
 
   private static Fault unheard(String from, String to) {

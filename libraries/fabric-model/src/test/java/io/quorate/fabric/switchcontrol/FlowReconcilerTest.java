@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.switchcontrol.FlowUpdate.Check;
 import io.quorate.fabric.switchcontrol.FlowUpdate.Redirect;
@@ -35,7 +36,7 @@ final class FlowReconcilerTest {
 
   private static FlowReconciler reconciler(Fabric fabric, String switchName) {
     return new FlowReconciler(
-        fabric,
+        new FlowBook(fabric),
         switchName,
         fabric.services().stream().map(each -> Participants.initial(each.group())).toList());
   }

@@ -43,7 +43,12 @@ final class AdmissionApp extends PaxosApp {
   @Override
   void addGroupEntries(Table own, SwitchView now, Switch at, GroupState group) {
     Map<String, Host> hosts = new LinkedHashMap<>();
-    group.fabric().hosts().forEach(host -> hosts.put(host.name(), host));
+    Set<String> peers = new LinkedHashSet<>(at.ports().stream().map(Switch.Port::peer).toList());
+    for (Host host : group.fabric().hosts()) {
+      if (peers.contains(host.name())) {
+        hosts.put(host.name(), host);
+      }
+    }
     List<String> gotos = new ArrayList<>(own.gotos());
     String network = "";
     if (group.fabric().hasNetwork()) {

@@ -21,6 +21,7 @@ import io.quorate.fabric.switchapp.ParsedTable;
 import io.quorate.fabric.switchapp.Snapshot;
 import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -32,6 +33,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Every flow entry of a fabric, read and ready to be installed: the generated ones and those that
@@ -105,6 +107,7 @@ public final class FlowBook {
   private final List<FlowPlan> plans = new ArrayList<>();
   private final UserEntries userEntries;
   private final AppPipeline pipeline;
+  private @Nullable Routes allUp;
 
   // Generated entries use no names, so each text is parsed once for all switches and all repairs.
   private final Memo<String, Flow> parsedFlows = new Memo<>(TEXTS_MAX);
@@ -266,7 +269,11 @@ public final class FlowBook {
    * @param now the participants of each group, in the order of the fabric's services
    */
   public Entries all(Switch of, List<Integer> leaders, Routes routes, List<Participants> now) {
-    Entries forwarding = forwarding(of, routes, now);
+    return all(of, leaders, forwarding(of, routes, now), now);
+  }
+
+  /** As above, with the given entries of forwarding. */
+  public Entries all(Switch of, List<Integer> leaders, Entries forwarding, List<Participants> now) {
     List<Flow> flows = new ArrayList<>(fixed(of, now));
     for (int serviceIndex = 0; serviceIndex < plans.size(); serviceIndex++) {
       flows.addAll(
@@ -317,13 +324,30 @@ public final class FlowBook {
    */
   public Entries forwarding(Switch of, Routes routes, List<Participants> now) {
     return forwarding.get(
-        List.of(of.name(), routes.hops(), List.copyOf(now)), () -> newForwarding(of, routes, now));
+        List.of(of.name(), routes.linksDown(), List.copyOf(now)),
+        () -> newForwarding(of, new GroupState.Paths(routes, null), now));
   }
 
-  private Entries newForwarding(Switch of, Routes routes, List<Participants> now) {
+  /** Of the entries and groups of forwarding, those that frames to some addresses need. */
+  public Entries forwarding(
+      Switch of, Routes routes, List<Participants> now, Set<Long> destinations) {
+    long[] sorted = destinations.stream().mapToLong(Long::longValue).sorted().toArray();
+    return newForwarding(
+        of, new GroupState.Paths(routes, each -> Arrays.binarySearch(sorted, each) >= 0), now);
+  }
+
+  /** The paths while all links are up. */
+  public synchronized Routes routes() {
+    if (allUp == null) {
+      allUp = new Routes(fabric, _ -> true);
+    }
+    return allUp;
+  }
+
+  private Entries newForwarding(Switch of, GroupState.Paths paths, List<Participants> now) {
     List<SwitchPlan> each = new ArrayList<>();
     for (FlowPlan plan : plans) {
-      each.add(plan.forwarding(of, routes, now.get(plans.indexOf(plan))));
+      each.add(plan.forwarding(of, paths, now.get(plans.indexOf(plan))));
     }
     List<Group> groups =
         each.stream()

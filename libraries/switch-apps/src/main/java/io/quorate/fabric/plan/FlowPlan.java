@@ -44,6 +44,9 @@ public final class FlowPlan {
   /** Port by which frames of a switch's own programs enter its pipeline. */
   public static final int PAXOS_PORT = LinkPorts.PAXOS_PORT;
 
+  /** About as many forwarding entries and groups as the simulator makes in a few milliseconds. */
+  private static final int WHOLE_ENTRIES_MAX = 5_000;
+
   private static final int COOKIE_PLACE_SHIFT = 8;
   private static final String NEEDED =
       "a fabric with Paxos needs admission, ordering and forwarding, in this order";
@@ -128,6 +131,22 @@ public final class FlowPlan {
     return ordering.table();
   }
 
+  /** True if simulated switches get only those forwarding entries that their frames need. */
+  public static boolean isLarge(Fabric fabric) {
+    int switches = fabric.switches().size();
+    return switches * (switches + fabric.hosts().size()) > WHOLE_ENTRIES_MAX;
+  }
+
+  /** The table of forwarding. */
+  public int forwardingTable() {
+    return forwarding.table();
+  }
+
+  /** The {@link SteeringEdges} of this plan's group. */
+  public List<String> edges() {
+    return edges;
+  }
+
   /** True if generated entries may have the cookie. */
   static boolean isOurs(long cookie) {
     long part = cookie & ((1L << COOKIE_PLACE_SHIFT) - 1);
@@ -185,8 +204,11 @@ public final class FlowPlan {
 
   /** The entries and groups of forwarding, for the links that are up. */
   public SwitchPlan forwarding(Switch of, Routes routes, Participants now) {
-    Snapshot snapshot =
-        Snapshot.of(pipeline, fabric, fabric::links, group(now, 0), new GroupState.Paths(routes));
+    return forwarding(of, new GroupState.Paths(routes, null), now);
+  }
+
+  SwitchPlan forwarding(Switch of, GroupState.Paths paths, Participants now) {
+    Snapshot snapshot = Snapshot.of(pipeline, fabric, fabric::links, group(now, 0), paths);
     Table table = snapshot.table(forwarding, of.name());
     return new SwitchPlan(table.groups(), texts(table, false));
   }

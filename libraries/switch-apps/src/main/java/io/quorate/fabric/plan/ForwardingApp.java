@@ -8,7 +8,7 @@ import io.quorate.fabric.switchapp.Table;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
 
 /** Forwards by Ethernet destination, with a fast-failover group where a second path exists. */
 final class ForwardingApp extends PaxosApp {
@@ -27,30 +27,47 @@ final class ForwardingApp extends PaxosApp {
 
   @Override
   void addGroupEntries(Table own, SwitchView now, Switch at, GroupState group) {
-    Routes routes = now.facts(GroupState.Paths.class).getFirst().routes();
+    GroupState.Paths paths = now.facts(GroupState.Paths.class).getFirst();
+    Routes routes = paths.routes();
     Participants participants = group.participants();
-    Map<String, String> towards = new LinkedHashMap<>();
-    for (Switch to : group.fabric().switches()) {
-      towards.put(to.name(), output(own, towards.size() + 1, routes.ports(at.name(), to.name())));
+    Map<String, String> outputs = new LinkedHashMap<>();
+    UnaryOperator<String> towards =
+        to ->
+            outputs.computeIfAbsent(
+                to, _ -> output(own, routes.index(to) + 1, routes.ports(at.name(), to)));
+    if (paths.destinations() == null) {
+      group.fabric().switches().stream().map(Switch::name).forEach(towards::apply);
     }
-    at.ports().forEach(port -> towards.putIfAbsent(port.peer(), "output:" + port.number()));
     for (String member : group.fabric().group().members()) {
-      String mac = group.nodeMac(group.node(member));
-      forward(own, mac, towards.get(member));
-      if (participants.includes(at.name()) || group.edges().contains(at.name())) {
-        hairpin(own, at, routes.ports(at.name(), member), mac, participants);
+      if (paths.isWanted(Addressing.ofNode(group.fabric().group().id(), group.node(member)))) {
+        String mac = group.nodeMac(group.node(member));
+        forward(own, mac, towards.apply(member));
+        if (participants.includes(at.name()) || group.edges().contains(at.name())) {
+          hairpin(own, at, routes.ports(at.name(), member), mac, participants);
+        }
       }
     }
-    if (!participants.includes(at.name())) {
-      String nearest = routes.nearest(at.name(), participants.members());
-      group.requestMacs().forEach(mac -> forward(own, mac, towards.get(nearest)));
+    for (long address : group.requestAddresses()) {
+      if (paths.isWanted(address) && !participants.includes(at.name())) {
+        String nearest = routes.nearest(at.name(), participants.members());
+        forward(own, MacAddress.format(address), towards.apply(nearest));
+      }
     }
     for (Host host : group.fabric().hosts()) {
-      if (host.role() != Host.Role.PLAIN) {
-        String next = host.attachedTo().equals(at.name()) ? host.name() : host.attachedTo();
-        forward(own, MacAddress.format(host.mac()), towards.get(next));
+      if (paths.isWanted(host.mac()) && host.role() != Host.Role.PLAIN) {
+        boolean isHere = host.attachedTo().equals(at.name());
+        String action = isHere ? toHost(at, host) : towards.apply(host.attachedTo());
+        forward(own, MacAddress.format(host.mac()), action);
       }
     }
+  }
+
+  private static String toHost(Switch at, Host host) {
+    return at.ports().stream()
+        .filter(port -> port.peer().equals(host.name()))
+        .findFirst()
+        .map(port -> "output:" + port.number())
+        .orElse("");
   }
 
   /** The action that sends by the first live port; empty if there is no port. */
@@ -81,8 +98,8 @@ final class ForwardingApp extends PaxosApp {
     }
   }
 
-  private static void forward(Table own, String mac, @Nullable String action) {
-    if (action != null && !action.isEmpty()) {
+  private static void forward(Table own, String mac, String action) {
+    if (!action.isEmpty()) {
       own.addWithCookie(FlowPlan.COOKIE_FORWARDING, 100, "dl_dst=" + mac, action);
     }
   }

@@ -60,7 +60,6 @@ public final class GroupCapacity {
     PaxosGroup group = serviceFabric.group();
     long ticks = group.heartbeatTicks() + 2L * new RoundTrips(serviceFabric).ticks(group);
     boolean syncs = group.durability() == Durability.DURABLE;
-    return ticks * group.tickNs()
-        + (syncs ? SYNCS_IN_A_ROUND * group.disk().sync().meanNs() : 0);
+    return ticks * group.tickNs() + (syncs ? SYNCS_IN_A_ROUND * group.disk().sync().meanNs() : 0);
   }
 }

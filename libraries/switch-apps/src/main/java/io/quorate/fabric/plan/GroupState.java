@@ -4,6 +4,8 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.paxos.wire.EtherType;
 import java.util.List;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fact from which the three Paxos apps make the entries of one group.
@@ -16,8 +18,15 @@ import java.util.List;
 record GroupState(
     Fabric fabric, Participants participants, List<String> edges, int leader, long leaderCookie) {
 
-  /** The fact that tells forwarding the shortest paths over the links that are up. */
-  record Paths(Routes routes) {}
+  /**
+   * The fact that tells forwarding the shortest paths over the links that are up, and which
+   * destinations need entries; null for all.
+   */
+  record Paths(Routes routes, @Nullable LongPredicate destinations) {
+    boolean isWanted(long destination) {
+      return destinations == null || destinations.test(destination);
+    }
+  }
 
   /** Node id of a switch; 0 if it is not a member. */
   int node(String switchName) {
@@ -33,11 +42,14 @@ record GroupState(
   }
 
   /** The addresses to which requests may be sent. */
-  List<String> requestMacs() {
+  List<Long> requestAddresses() {
+    long leader = Addressing.ofLeader(fabric.group().id());
     long nearest = Addressing.ofNearestMember(fabric.group().id());
-    return edges.isEmpty()
-        ? List.of(leaderMac())
-        : List.of(leaderMac(), MacAddress.format(nearest));
+    return edges.isEmpty() ? List.of(leader) : List.of(leader, nearest);
+  }
+
+  List<String> requestMacs() {
+    return requestAddresses().stream().map(MacAddress::format).toList();
   }
 
   /** The messages that clients, or their ingress switch, send to the leader. */

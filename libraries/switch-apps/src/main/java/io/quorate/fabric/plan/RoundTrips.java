@@ -3,7 +3,9 @@ package io.quorate.fabric.plan;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * How far apart the members of a group are. An election takes two round trips, the pre-vote and
@@ -45,11 +47,13 @@ public final class RoundTrips {
   public long requestNs() {
     PaxosGroup group = fabric.group();
     long farthestNs = 0;
+    Map<String, Long> toFarthestMemberNs = new LinkedHashMap<>();
     for (Host host : fabric.hosts()) {
-      long ownNs = toSwitchNs(host) / 2;
-      for (String member : group.members()) {
-        farthestNs = Math.max(farthestNs, ownNs + wayNs(host.attachedTo(), member));
-      }
+      long onwardNs =
+          toFarthestMemberNs.computeIfAbsent(
+              host.attachedTo(),
+              edge -> group.members().stream().mapToLong(to -> wayNs(edge, to)).max().orElse(0));
+      farthestNs = Math.max(farthestNs, toSwitchNs(host) / 2 + onwardNs);
     }
     return 4 * (farthestNs + ticks(group) * group.tickNs() + group.disk().sync().meanNs());
   }

@@ -4,9 +4,9 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shortest paths between switches over the links that are up. The shortest path is the one on which
@@ -25,6 +27,8 @@ import java.util.function.Predicate;
  * <p>Beside the shortest path, a switch knows the neighbours it can hand a frame to at once when
  * its own port goes down: those from which the frame cannot come back (loop-free alternates, RFC
  * 5286 inequality 1). Paxos frames have no hop count, so a loop must never last.
+ *
+ * <p>The paths to a switch are searched when they are first needed. Thread-safe.
  */
 public final class Routes {
 
@@ -39,51 +43,105 @@ public final class Routes {
   private static final long UNREACHABLE = 1L << 61;
 
   /** One neighbour of a switch. */
-  private record Hop(int port, int neighbour, long cost) {}
+  private record Hop(int neighbour, long cost, Link link) {}
 
-  private final Map<String, Integer> indexes = new LinkedHashMap<>();
-  private final List<List<Hop>> hops = new ArrayList<>();
-  private final long[][] costs;
-  private final boolean countsOnlyLinks;
+  /** All links between switches, which the routes for any links that are down share. */
+  private static final class Graph {
+    final Fabric fabric;
+    final Map<String, Integer> indexes = new LinkedHashMap<>();
+
+    /** By switch, in the order of the neighbours' names, and then of the links' names. */
+    final Hop[][] hops;
+
+    private @Nullable LinkPorts plugs;
+
+    Graph(Fabric fabric) {
+      this.fabric = fabric;
+      List<List<Hop>> found = new ArrayList<>();
+      for (Switch each : fabric.switches()) {
+        indexes.put(each.name(), found.size());
+        found.add(new ArrayList<>());
+      }
+      for (Link link : fabric.links()) {
+        Integer a = indexes.get(link.a());
+        Integer b = indexes.get(link.b());
+        if (a != null && b != null) {
+          long cost = cost(link, fabric.countsOnlyLinks());
+          found.get(a).add(new Hop(b, cost, link));
+          found.get(b).add(new Hop(a, cost, link));
+        }
+      }
+      found.forEach(each -> each.sort(this::byNames));
+      this.hops = found.stream().map(each -> each.toArray(Hop[]::new)).toArray(Hop[][]::new);
+    }
+
+    private int byNames(Hop one, Hop other) {
+      return one.neighbour() == other.neighbour()
+          ? one.link().name().compareTo(other.link().name())
+          : name(one.neighbour()).compareTo(name(other.neighbour()));
+    }
+
+    private String name(int index) {
+      return fabric.switches().get(index).name();
+    }
+
+    synchronized int port(Link link, String at) {
+      if (plugs == null) {
+        plugs = new LinkPorts(fabric);
+      }
+      return plugs.port(link, at);
+    }
+  }
+
+  private final Graph graph;
+  private final Set<String> linksDown;
+
+  /** Those of the graph that are up. */
+  private final Hop[][] hops;
+
+  /** By switch, the costs to all others, which are also those from them; null until needed. */
+  private final long[] @Nullable [] costs;
+
+  private @Nullable Routes lastDerived;
 
   /**
    * @param fabric the description
    * @param isUp tells whether a link can be used
    */
   public Routes(Fabric fabric, Predicate<Link> isUp) {
-    countsOnlyLinks = fabric.countsOnlyLinks();
-    for (Switch each : fabric.switches()) {
-      indexes.put(each.name(), indexes.size());
-    }
-    LinkPorts plugs = new LinkPorts(fabric);
-    Set<String> up =
-        new LinkedHashSet<>(fabric.links().stream().filter(isUp).map(Link::name).toList());
-    for (Switch each : fabric.switches()) {
-      hops.add(neighbours(each, plugs, up));
-    }
-    costs = costs();
+    this(new Graph(fabric), fabric.links().stream().filter(isUp.negate()).map(Link::name).toList());
   }
 
-  private List<Hop> neighbours(Switch of, LinkPorts plugs, Set<String> up) {
-    List<Hop> found = new ArrayList<>();
-    for (Switch.Port port : of.ports().stream().sorted(byNames(of, plugs)).toList()) {
-      Integer neighbour = indexes.get(port.peer());
-      Link link = plugs.link(of.name(), port.number());
-      if (neighbour != null && link != null && up.contains(link.name())) {
-        found.add(new Hop(port.number(), neighbour, cost(link)));
-      }
-    }
-    return found;
+  private Routes(Graph graph, Collection<String> down) {
+    this.graph = graph;
+    this.linksDown = Collections.unmodifiableSet(new LinkedHashSet<>(down));
+    this.hops =
+        down.isEmpty() ? graph.hops : Stream.of(graph.hops).map(this::up).toArray(Hop[][]::new);
+    this.costs = new long[hops.length][];
   }
 
-  private static Comparator<Switch.Port> byNames(Switch of, LinkPorts plugs) {
-    return Comparator.comparing(Switch.Port::peer)
-        .thenComparing(port ->
-            Optional.ofNullable(plugs.link(of.name(), port.number())).map(Link::name).orElse(""));
+  private Hop[] up(Hop[] all) {
+    return Stream.of(all).filter(hop -> !linksDown.contains(hop.link().name())).toArray(Hop[]::new);
+  }
+
+  /**
+   * The routes of the same fabric while just these links are down. Callers that ask for the same
+   * links in a row share one answer, and its searches.
+   */
+  public synchronized Routes withLinksDown(Set<String> down) {
+    if (down.equals(linksDown)) {
+      return this;
+    }
+    Routes derived = lastDerived;
+    if (derived == null || !derived.linksDown.equals(down)) {
+      derived = new Routes(graph, down);
+      lastDerived = derived;
+    }
+    return derived;
   }
 
   /** In nanoseconds, and never 0, so that no path has a loop. */
-  private long cost(Link link) {
+  private static long cost(Link link, boolean countsOnlyLinks) {
     if (countsOnlyLinks) {
       return 1 + (link.backup() ? BACKUP_NS : 0);
     }
@@ -95,44 +153,70 @@ public final class Routes {
     return 1 + sendingNs + crossingNs + (link.backup() ? BACKUP_NS : 0);
   }
 
-  /** Fabrics have few links for each switch, so a search from each is cheap. */
-  private long[][] costs() {
-    long[][] all = new long[hops.size()][];
-    Arrays.setAll(all, this::costsFrom);
-    return all;
+  private synchronized long[] costs(int of) {
+    long[] known = costs[of];
+    if (known == null) {
+      known = search(of);
+      costs[of] = known;
+    }
+    return known;
   }
 
-  private long[] costsFrom(int source) {
-    long[] d = new long[hops.size()];
+  private long[] search(int source) {
+    long[] d = new long[hops.length];
     Arrays.fill(d, UNREACHABLE);
     d[source] = 0;
-    ArrayDeque<Integer> nearer = new ArrayDeque<>(List.of(source));
-    while (!nearer.isEmpty()) {
-      int at = nearer.remove();
-      for (Hop hop : hops.get(at)) {
-        if (d[at] + hop.cost() < d[hop.neighbour()]) {
-          d[hop.neighbour()] = d[at] + hop.cost();
-          nearer.add(hop.neighbour());
+    int[] ring = new int[hops.length];
+    boolean[] isQueued = new boolean[hops.length];
+    ring[0] = source;
+    for (int head = 0, queued = 1; queued > 0; head = (head + 1) % ring.length, queued--) {
+      int at = ring[head];
+      for (Hop hop : hops[at]) {
+        int next = hop.neighbour();
+        if (d[at] + hop.cost() < d[next]) {
+          d[next] = d[at] + hop.cost();
+          if (!isQueued[next]) {
+            isQueued[next] = true;
+            ring[(head + queued++) % ring.length] = next;
+          }
         }
       }
+      isQueued[at] = false;
     }
     return d;
+  }
+
+  /** The links of the shortest path, in order; none if there is no path. */
+  public Optional<List<Link>> path(String from, String to) {
+    if (!reaches(from, to)) {
+      return Optional.empty();
+    }
+    long[] toEnd = costs(index(to));
+    List<Link> links = new ArrayList<>();
+    for (int at = index(from); toEnd[at] > 0; ) {
+      Hop next = firstHop(at, toEnd);
+      links.add(next.link());
+      at = next.neighbour();
+    }
+    return Optional.of(links);
+  }
+
+  private Hop firstHop(int at, long[] toEnd) {
+    for (Hop hop : hops[at]) {
+      if (hop.cost() + toEnd[hop.neighbour()] == toEnd[at]) {
+        return hop;
+      }
+    }
+    throw new AssertionError("a shortest path begins with a link");
   }
 
   /**
    * The links of the shortest path, where a backup link counts as 1,000; large if there is none.
    */
   public int distance(String from, String to) {
-    if (!reaches(from, to)) {
-      return LENGTH_OF_NO_PATH;
-    }
-    int length = 0;
-    for (int at = index(from); at != index(to); ) {
-      Hop next = ways(at, index(to)).getFirst();
-      length += next.cost() > BACKUP_NS ? LENGTH_OF_BACKUP : 1;
-      at = next.neighbour();
-    }
-    return length;
+    return path(from, to)
+        .map(links -> links.stream().mapToInt(link -> link.backup() ? LENGTH_OF_BACKUP : 1).sum())
+        .orElse(LENGTH_OF_NO_PATH);
   }
 
   /** True if {@code via} lies on a shortest path between two switches, or is one of them. */
@@ -149,7 +233,7 @@ public final class Routes {
   }
 
   private long cost(String from, String to) {
-    return costs[index(from)][index(to)];
+    return costs(index(to))[index(from)];
   }
 
   public boolean reaches(String from, String to) {
@@ -163,30 +247,30 @@ public final class Routes {
   public List<Integer> ports(String from, String to) {
     return from.equals(to) || !reaches(from, to)
         ? List.of()
-        : ways(index(from), index(to)).stream().map(Hop::port).toList();
+        : ways(index(from), index(to)).stream().map(hop -> graph.port(hop.link(), from)).toList();
   }
 
   private List<Hop> ways(int s, int d) {
+    long[] toEnd = costs(d);
     List<Hop> candidates = new ArrayList<>();
-    for (Hop hop : hops.get(s)) {
+    for (Hop hop : hops[s]) {
       int n = hop.neighbour();
-      boolean shortest = hop.cost() + costs[n][d] == costs[s][d];
-      boolean loopFree = costs[n][d] < costs[n][s] + costs[s][d];
-      if (shortest || loopFree) {
+      if (toEnd[n] <= toEnd[s] || toEnd[n] < costs(s)[n] + toEnd[s]) {
         candidates.add(hop);
       }
     }
-    candidates.sort(Comparator.comparingLong(hop -> hop.cost() + costs[hop.neighbour()][d]));
+    candidates.sort(Comparator.comparingLong(hop -> hop.cost() + toEnd[hop.neighbour()]));
     return candidates;
   }
 
-  /** Equal for routes of one fabric over the same links. */
-  List<?> hops() {
-    return hops;
+  /** The names of the links that the paths avoid. */
+  public Set<String> linksDown() {
+    return linksDown;
   }
 
-  private int index(String name) {
-    Integer index = indexes.get(name);
+  /** The position of a switch in the fabric, from 0. */
+  int index(String name) {
+    Integer index = graph.indexes.get(name);
     if (index == null) {
       throw new IllegalArgumentException("no switch " + name + " in this fabric");
     }

@@ -3,7 +3,6 @@ package io.quorate.fabric.plan;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.PaxosGroup;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,17 +29,27 @@ public final class SteeringEdges {
       neighbours.computeIfAbsent(link.b(), _ -> new ArrayList<>()).add(link.a());
     }
     Participants first = Participants.initial(fabric.group());
-    return fabric.hosts().stream()
-        .filter(host -> host.role() == Host.Role.CLIENT)
-        .map(Host::attachedTo)
-        .distinct()
-        .filter(edge -> membersMet(edge, neighbours, first, fabric.group()) > 1)
-        .toList();
+    Map<String, Long> membersMet = new LinkedHashMap<>();
+    List<String> edges =
+        fabric.hosts().stream()
+            .filter(host -> host.role() == Host.Role.CLIENT)
+            .map(Host::attachedTo)
+            .distinct()
+            .toList();
+    for (String edge : edges) {
+      if (!membersMet.containsKey(edge)) {
+        Set<String> met = met(edge, neighbours, first);
+        long members = fabric.group().members().stream().filter(met::contains).count();
+        // A frame meets the same members from every switch on its way.
+        met.stream().filter(at -> !first.includes(at)).forEach(at -> membersMet.put(at, members));
+      }
+    }
+    return edges.stream().filter(edge -> membersMet.getOrDefault(edge, 0L) > 1).toList();
   }
 
-  /** Counts the members that a frame from the edge can meet before any other participant. */
-  private static long membersMet(
-      String edge, Map<String, List<String>> neighbours, Participants first, PaxosGroup group) {
+  /** The switches that a frame from the edge can meet without passing a participant. */
+  private static Set<String> met(
+      String edge, Map<String, List<String>> neighbours, Participants first) {
     Set<String> met = new LinkedHashSet<>(List.of(edge));
     ArrayDeque<String> open = new ArrayDeque<>(met);
     while (!open.isEmpty()) {
@@ -49,6 +58,6 @@ public final class SteeringEdges {
         neighbours.getOrDefault(at, List.of()).stream().filter(met::add).forEach(open::add);
       }
     }
-    return group.members().stream().filter(met::contains).count();
+    return met;
   }
 }

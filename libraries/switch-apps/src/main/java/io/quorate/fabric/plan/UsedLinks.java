@@ -2,61 +2,46 @@ package io.quorate.fabric.plan;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.Switch;
+import io.quorate.fabric.LinkPorts;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The links that frames pass between switches, while none is down. */
 final class UsedLinks {
 
-  private final Fabric fabric;
   private final Routes routes;
 
+  /** By the name of a switch or host. */
+  private final Map<String, List<Link>> links = new LinkedHashMap<>();
+
   UsedLinks(Fabric fabric) {
-    this.fabric = fabric;
     this.routes = new Routes(fabric, link -> true);
+    for (Link link : fabric.links()) {
+      links.computeIfAbsent(link.a(), _ -> new ArrayList<>()).add(link);
+      links.computeIfAbsent(link.b(), _ -> new ArrayList<>()).add(link);
+    }
   }
 
   /** The links from one switch to another, in order; none if there is no way. */
   Optional<List<Link>> between(String from, String to) {
-    if (!from.equals(to) && !routes.reaches(from, to)) {
-      return Optional.empty();
-    }
-    List<Link> links = new ArrayList<>();
-    String at = from;
-    while (!at.equals(to)) {
-      String next = neighbour(at, routes.ports(at, to).getFirst());
-      links.add(joining(at, next));
-      at = next;
-    }
-    return Optional.of(links);
-  }
-
-  private String neighbour(String name, int port) {
-    Switch from =
-        fabric.switches().stream()
-            .filter(each -> each.name().equals(name))
-            .findFirst()
-            .orElseThrow();
-    return from.ports().stream()
-        .filter(each -> each.number() == port)
-        .findFirst()
-        .orElseThrow()
-        .peer();
+    return routes
+        .path(from, to)
+        .map(path -> path.stream().map(link -> joining(link.a(), link.b())).toList());
   }
 
   /** The link between two neighbours; of several the slowest. */
   Link joining(String one, String other) {
-    return fabric.links().stream()
-        .filter(link -> joins(link, one, other))
-        .max(Comparator.comparingLong(link -> link.latency().meanNs()))
-        .orElseThrow();
-  }
-
-  private static boolean joins(Link link, String one, String other) {
-    return (link.a().equals(one) && link.b().equals(other))
-        || (link.a().equals(other) && link.b().equals(one));
+    Link slowest = null;
+    for (Link link : links.getOrDefault(one, List.of())) {
+      if (LinkPorts.peer(link, one).equals(other)
+          && (slowest == null || link.latency().meanNs() > slowest.latency().meanNs())) {
+        slowest = link;
+      }
+    }
+    return Objects.requireNonNull(slowest);
   }
 }

@@ -36,7 +36,14 @@ final class Scene {
     this.fabric = fabric;
     this.state = state;
     this.facts = facts;
-    fabric.networkHosts().forEach(host -> hosts.put(host.name(), host));
+  }
+
+  /** Filled only for apps that ask, because a scene may serve a single table. */
+  private Map<String, Host> hostsByName() {
+    if (hosts.isEmpty()) {
+      fabric.networkHosts().forEach(host -> hosts.put(host.name(), host));
+    }
+    return hosts;
   }
 
   <T> T memo(Object key, Supplier<T> function) {
@@ -96,13 +103,13 @@ final class Scene {
   }
 
   List<Host> hosts() {
-    return memo("hosts", () -> hosts(hosts.keySet()));
+    return memo("hosts", () -> hosts(hostsByName().keySet()));
   }
 
   List<Host> hosts(Collection<String> names) {
     return names.stream()
         .distinct()
-        .flatMap(name -> withAddresses(Topology.find(hosts, name, "host")))
+        .flatMap(name -> withAddresses(Topology.find(hostsByName(), name, "host")))
         .toList();
   }
 
