@@ -108,7 +108,7 @@ final class MediumTest {
   void aLostFrameCostsNoTokens() {
     send(shaped(0, 1_000_000, 1_000, 0.9), 1_000, 1_000, 0, 0);
 
-    assertThat(arrivalsNs.getLast()).isLessThan(arrivalsNs.size() * 8 * MS);
+    assertThat(arrivalsNs.getLast()).isLessThan(8 * MS * arrivalsNs.size());
   }
 
   @Test

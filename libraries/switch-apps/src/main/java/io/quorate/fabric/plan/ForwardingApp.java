@@ -36,7 +36,9 @@ final class ForwardingApp extends PaxosApp {
             outputs.computeIfAbsent(
                 to, _ -> output(own, routes.index(to) + 1, routes.ports(at.name(), to)));
     if (paths.destinations() == null) {
-      group.fabric().switches().stream().map(Switch::name).forEach(towards::apply);
+      for (Switch to : group.fabric().switches()) {
+        var _ = towards.apply(to.name()); // A user's flow may name any of the groups.
+      }
     }
     for (String member : group.fabric().group().members()) {
       if (paths.isWanted(Addressing.ofNode(group.fabric().group().id(), group.node(member)))) {
