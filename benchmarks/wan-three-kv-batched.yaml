@@ -19,6 +19,7 @@ paxos:
   retransmit: 15 ticks
   batch: 128 values
   in-flight: 8 slots
+  window: 8192 slots
 
 mtu: 9000 bytes
 

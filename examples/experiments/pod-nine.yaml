@@ -9,6 +9,7 @@ service: {delivery: state machine}
 paxos:
   members: [T1, T2, T3, T4, T5, T6, T7, T8, T9]
   durability: volatile
+  batch: 1                     # each request has its own messages, as in the papers
 
 switches: [E, C, T1, T2, T3, T4, T5, T6, T7, T8, T9]
 

@@ -13,6 +13,7 @@ service: {delivery: state machine}
 paxos:
   members: [T1, T2, T3]
   durability: volatile
+  batch: 1                     # each request has its own messages, as in the papers
 
 switches: [E, C, T1, T2, T3]
 

@@ -290,10 +290,12 @@ public final class Knobs {
       limits =
           limits.withSessionsMax(1 + random.nextInt(isTight ? SESSIONS_MAX / 2 : SESSIONS_MAX));
     }
-    return random.nextInt(isTight ? 2 : 4) == 0
-        ? limits.withPipeline(
-            1 << random.nextInt(IN_FLIGHT_SCALES), 1 << random.nextInt(BATCH_SCALES))
-        : limits;
+    if (random.nextInt(isTight ? 2 : 4) == 0) {
+      return limits.withPipeline(
+          1 << random.nextInt(IN_FLIGHT_SCALES), 1 << random.nextInt(BATCH_SCALES));
+    }
+    // Without batches the most slots are open at once, which is what a tight run is for.
+    return isTight || isTurned(random, 3) ? limits.withoutBatches() : limits;
   }
 
   private static int quartersOf(int ticks, int quarters) {

@@ -29,10 +29,10 @@ final class SmallerLimits {
     GroupLimits now = group.limits();
     List<Scenario> all = new ArrayList<>();
     // Only a limit that was set is lowered: the defaults are out of a short run's reach.
-    if (now.sessionsMax() < GroupLimits.DEFAULT.sessionsMax()) {
+    if (now.sessionsMax() < GroupLimits.PLAIN.sessionsMax()) {
       all.addAll(with(scenario, group.windowSlots(), now.withSessionsMax(1)));
     }
-    if (now.inFlightSlots() < GroupLimits.DEFAULT.inFlightSlots()) {
+    if (now.inFlightSlots() < group.windowSlots() / 2) {
       all.addAll(with(scenario, group.windowSlots(), now.withPipeline(1, now.batchValues())));
     }
     all.remove(scenario);

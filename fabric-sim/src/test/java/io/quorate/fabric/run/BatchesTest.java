@@ -37,6 +37,14 @@ final class BatchesTest {
     assertThat(result.count(Figure.SLOTS)).isLessThan(result.count(Figure.ANSWERED));
   }
 
+  @ParameterizedTest
+  @CsvSource({"wan-three", "wan-three-kv"})
+  void requestsThatOverlapShareSlotsByDefault(String fabric) {
+    RunResult result = scenario(fabric).asking("clients=16,think=0s").lasting("0.2s").isFine();
+
+    assertThat(result.count(Figure.SLOTS)).isLessThan(result.count(Figure.ANSWERED) / 2);
+  }
+
   @Test
   void fullBatchesPassThroughTheCrashOfTheirLeader() {
     RunResult result =

@@ -69,6 +69,15 @@ public final class FabricFile {
    * later one whose defaults differ.
    */
   public static String write(Fabric fabric) {
-    return FabricWriter.write(fabric);
+    return FabricWriter.write(fabric, false);
+  }
+
+  /**
+   * The text that the machines of a fabric compare. The default batches are written as none, which
+   * is what the same file means to release 0.8.0. Such members work together, because only a leader
+   * forms batches.
+   */
+  public static String shared(Fabric fabric) {
+    return FabricWriter.write(fabric, true);
   }
 }

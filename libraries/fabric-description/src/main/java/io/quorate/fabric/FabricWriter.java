@@ -14,10 +14,14 @@ final class FabricWriter {
 
   private final StringBuilder out = new StringBuilder();
 
-  private FabricWriter() {}
+  private final boolean hidesUsualBatches;
 
-  static String write(Fabric fabric) {
-    FabricWriter writer = new FabricWriter();
+  private FabricWriter(boolean hidesUsualBatches) {
+    this.hidesUsualBatches = hidesUsualBatches;
+  }
+
+  static String write(Fabric fabric, boolean hidesUsualBatches) {
+    FabricWriter writer = new FabricWriter(hidesUsualBatches);
     writer.line("fabric: %s", fabric.name());
     writer.line("mtu: %s bytes", fabric.mtuBytes());
     if (fabric.baseline() != Baseline.SWITCHES) {
@@ -108,9 +112,9 @@ final class FabricWriter {
   private void services(Fabric fabric) {
     line("%npaxos:");
     for (Tenant each : fabric.services()) {
-      FabricWriter group = new FabricWriter();
+      FabricWriter group = new FabricWriter(hidesUsualBatches);
       group.group(each.group());
-      FabricWriter service = new FabricWriter();
+      FabricWriter service = new FabricWriter(hidesUsualBatches);
       service.service(each.service());
       line("  - service:");
       service.keys().forEach(key -> line("      %s", key));
@@ -160,9 +164,13 @@ final class FabricWriter {
     line("  window: %s slots", group.windowSlots());
     line("  phase1: %s members", group.quorums().phase1());
     line("  phase2: %s members", group.quorums().phase2());
-    line("  sessions: %s sessions", group.limits().sessionsMax());
-    line("  in-flight: %s slots", group.limits().inFlightSlots());
-    line("  batch: %s values", group.limits().batchValues());
+    GroupLimits limits = group.limits();
+    if (hidesUsualBatches && limits.hasUsualBatches(group.windowSlots())) {
+      limits = limits.withoutBatches();
+    }
+    line("  sessions: %s sessions", limits.sessionsMax());
+    line("  in-flight: %s slots", limits.inFlightSlots());
+    line("  batch: %s values", limits.batchValues());
     line("  durability: %s", group.durability().name().toLowerCase(Locale.ROOT));
     if (group.durability() == Durability.DURABLE) {
       line(

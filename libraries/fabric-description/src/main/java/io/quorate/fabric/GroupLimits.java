@@ -24,31 +24,47 @@ public record GroupLimits(int sessionsMax, int inFlightSlots, int batchValues) {
   /** The most sessions that a file may configure. */
   static final int SESSIONS_MOST = 1 << 24;
 
-  /** The default of {@code in-flight} when {@code batch} is set. */
-  static final int IN_FLIGHT_WITH_BATCHES = 64;
-
-  public static final GroupLimits DEFAULT =
+  /** No batches, and no limit on the slots in flight. */
+  public static final GroupLimits PLAIN =
       new GroupLimits(
           Limits.DEFAULT.sessionsMax(),
           Limits.DEFAULT.inFlightSlots(),
           Limits.DEFAULT.batchValues());
 
+  /** The default of {@code batch}. */
+  private static final int BATCH_VALUES = 64;
+
   /** Reads them from the {@code paxos:} table of a fabric file. */
-  static GroupLimits read(Fields fields) {
+  static GroupLimits read(Fields fields, int windowSlots) {
     Entry sessions = fields.get("sessions");
     Entry inFlight = fields.get("in-flight");
     Entry batch = fields.get("batch");
-    int otherwise = batch == null ? DEFAULT.inFlightSlots : IN_FLIGHT_WITH_BATCHES;
+    int values =
+        batch == null
+            ? BATCH_VALUES
+            : (int) Units.count(batch, "values", 1, Limits.BATCH_VALUES_MOST);
     return new GroupLimits(
         sessions == null
-            ? DEFAULT.sessionsMax
+            ? PLAIN.sessionsMax
             : (int) Units.count(sessions, "sessions", 1, SESSIONS_MOST),
         inFlight == null
-            ? otherwise
+            ? usualInFlight(values, windowSlots)
             : (int) Units.count(inFlight, "slots", 1, Limits.WINDOW_SLOTS_MOST),
-        batch == null
-            ? DEFAULT.batchValues
-            : (int) Units.count(batch, "values", 1, Limits.BATCH_VALUES_MOST));
+        values);
+  }
+
+  /** Requests wait for each other only if the limit is below the window. */
+  private static int usualInFlight(int batchValues, int windowSlots) {
+    return batchValues == 1 ? PLAIN.inFlightSlots : Math.max(2, windowSlots / 2);
+  }
+
+  /** True if these are the batches of a file that names neither of their two keys. */
+  boolean hasUsualBatches(int windowSlots) {
+    return batchValues == BATCH_VALUES && inFlightSlots == usualInFlight(batchValues, windowSlots);
+  }
+
+  public GroupLimits withoutBatches() {
+    return withPipeline(PLAIN.inFlightSlots, PLAIN.batchValues);
   }
 
   public GroupLimits withPipeline(int slotsInFlight, int valuesInEach) {

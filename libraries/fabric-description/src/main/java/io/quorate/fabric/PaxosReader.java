@@ -56,11 +56,11 @@ final class PaxosReader {
    *   <dd>The clients that the group remembers; the least recently used one is evicted. Default:
    *       65,536.
    *   <dt>{@code in-flight}
-   *   <dd>The slots that the leader has open at once. Default: as many as the window allows, or 64
-   *       with {@code batch}.
+   *   <dd>The slots that the leader has open at once. Default: half the window, or all of it with
+   *       {@code batch: 1}.
    *   <dt>{@code batch}
    *   <dd>How many waiting values may share a slot, up to 1024. While two slots are open, a batch
-   *       that is not full waits, until the next tick at most. Default: 1.
+   *       that is not full waits, until the next tick at most. 1 turns batches off. Default: 64.
    *   <dt>{@code reads}
    *   <dd>How a state machine answers reads: {@code log}, with a slot; {@code index}, after a round
    *       of heartbeats; or {@code lease}, at once while a lease holds. Default: {@code log}.
@@ -148,7 +148,11 @@ final class PaxosReader {
     String leader = leader(fields, members, voters);
     String backup = backup(fields, voters, leader);
     Quorums quorums = quorums(fields, voters.size());
-    int windowSlots = roles.equals(Roles.ALL) ? WINDOW_SLOTS : WINDOW_SLOTS_WITH_RESERVE;
+    int usualSlots = roles.equals(Roles.ALL) ? WINDOW_SLOTS : WINDOW_SLOTS_WITH_RESERVE;
+    int windowSlots =
+        window == null
+            ? usualSlots
+            : (int) Units.count(window, "slots", 1, Limits.WINDOW_SLOTS_MOST);
     Durability durability = durability(fields, quorums);
     return new PaxosGroup(
         group == null ? 1 : (int) Units.count(group, "groups", 0, 65_535),
@@ -159,13 +163,11 @@ final class PaxosReader {
         (int) election.min(),
         (int) election.max(),
         retransmit == null ? 15 : ticks(retransmit),
-        window == null
-            ? windowSlots
-            : (int) Units.count(window, "slots", 1, Limits.WINDOW_SLOTS_MOST),
+        windowSlots,
         quorums,
         backup,
         handBack(fields, backup, (int) election.max()),
-        GroupLimits.read(fields),
+        GroupLimits.read(fields, windowSlots),
         new ReadsReader(fields, heartbeatTicks).read(),
         durability,
         DiskModel.read(fields, durability),

@@ -27,6 +27,9 @@ final class RequestQueue {
   /** With one slot, a request would wait whenever it overlaps another. */
   private static final int GATHERING_SLOTS = 2;
 
+  /** The log keeps a window of values, and batches of short requests must not make it huge. */
+  private static final int WINDOW_BYTES_MAX = 128 << 20;
+
   private final int batchValues;
   private final int batchBytesMax;
   private final int waitingMax;
@@ -40,7 +43,10 @@ final class RequestQueue {
 
   RequestQueue(Limits limits) {
     this.batchValues = limits.batchValues();
-    this.batchBytesMax = MessageSizes.pageBytes(limits.messageBytesMax()) - MessageSizes.VOTE;
+    int shareBytes =
+        Math.max(Limits.DEFAULT.messageBytesMax(), WINDOW_BYTES_MAX / limits.windowSlots());
+    this.batchBytesMax =
+        MessageSizes.pageBytes(Math.min(limits.messageBytesMax(), shareBytes)) - MessageSizes.VOTE;
     this.waitingMax = limits.waitingMax();
   }
 

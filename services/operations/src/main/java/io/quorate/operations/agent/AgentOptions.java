@@ -91,7 +91,7 @@ public record AgentOptions(
     String files = new FirstFiles(files().runDirectory(), launch.hosts().files()).digest();
     return new MachineReport.Setup(
         version,
-        InputHeader.digestOf(FabricFile.write(fabric) + JsonText.write(part.machines())),
+        InputHeader.digestOf(FabricFile.shared(fabric) + JsonText.write(part.machines())),
         "--links %s --request-id %s%s%s%s%s%s, %s"
             .formatted(
                 up.links().name().toLowerCase(Locale.ROOT),

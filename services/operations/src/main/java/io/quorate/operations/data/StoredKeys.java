@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /**
  * Lists the settings of a fabric file that must not change once the fabric has stored data. Other
- * settings may change between two starts: links, timeouts, flows, and further clients.
+ * settings may change between two starts: links, timeouts, batches, flows, and further clients.
  */
 public final class StoredKeys {
   private StoredKeys() {}
@@ -50,7 +50,7 @@ public final class StoredKeys {
     keys.put("paxos: phase1 or phase2", ofGroups(fabric, PaxosGroup::quorums));
     keys.put("paxos: acceptors or learners", ofGroups(fabric, PaxosGroup::roles));
     keys.put("paxos: window", ofGroups(fabric, PaxosGroup::windowSlots));
-    keys.put("paxos: sessions, in-flight or batch", ofGroups(fabric, PaxosGroup::limits));
+    keys.put("paxos: sessions", ofGroups(fabric, group -> group.limits().sessionsMax()));
     keys.put("paxos: durability", ofGroups(fabric, PaxosGroup::durability));
     for (Tenant each : fabric.services()) {
       Lease lease = each.group().reads().lease();

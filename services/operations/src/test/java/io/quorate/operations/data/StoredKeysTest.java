@@ -2,6 +2,7 @@ package io.quorate.operations.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.ovs.run.TestFabric;
@@ -24,6 +25,7 @@ class StoredKeysTest {
           """
           60..120 ticks | 90..180 ticks    | none
           300us..450us  | 1ms..2ms         | none
+          tick: 1ms     | batch: 1         | none
           c2, c3]       | c2, c3, c4]      | hosts: the ip of h1, which was 10.0.0.4
           port: 7000    | port: 7001       | service: port
           : durable     | : volatile       | paxos: durability
@@ -38,6 +40,20 @@ class StoredKeysTest {
 
     assertThat(StoredKeys.firstChanged(FabricFile.read(STORED), changed).orElse("none"))
         .isEqualTo(key);
+  }
+
+  @Test
+  void dataAndMachinesOfAReleaseWithoutBatchesFitTheSameFile() {
+    Fabric now = FabricFile.read(STORED);
+    String before =
+        FabricFile.write(now)
+            .replace("in-flight: 32768 slots", "in-flight: 16777216 slots")
+            .replace("batch: 64 values", "batch: 1 values");
+    Fabric stored = FabricFile.parse(new TextFile("stored", before));
+
+    assertThat(stored).isNotEqualTo(now);
+    assertThat(StoredKeys.firstChanged(stored, now)).isEmpty();
+    assertThat(FabricFile.shared(now)).isEqualTo(before).isEqualTo(FabricFile.shared(stored));
   }
 
   /** Until release 0.8.0 the default was 5%. Members must agree on it, and their logs record it. */
