@@ -1,5 +1,8 @@
 package io.quorate.cli;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -13,6 +16,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shipped experiments show what the manual says, and what the sums of their links give. */
 @Tag("long")
@@ -22,7 +27,12 @@ final class ExperimentsTest {
 
   /** Runs the sweep of a script, and returns the rows of one of its tables. */
   private List<Map<String, String>> run(String name, String table) throws IOException {
-    List<String> words = new ArrayList<>(wordsOf(name));
+    return run(name, wordsOf(name), table);
+  }
+
+  private List<Map<String, String>> run(String name, List<String> given, String table)
+      throws IOException {
+    List<String> words = new ArrayList<>(given);
     words.addAll(List.of("--out", temp.resolve(name).toString()));
 
     Invocation call = Invocation.of(words.toArray());
@@ -113,6 +123,41 @@ final class ExperimentsTest {
       assertThat(sum(rates.subList(80, 100)))
           .isCloseTo(sum(rates.subList(10, 30)), withinPercentage(2));
     }
+  }
+
+  /** The clients grow fourfold, from below the highest rate to as many as a host may have. */
+  @ParameterizedTest
+  @CsvSource({
+    "latency-throughput, '16,64,256'",
+    "latency-throughput, '32,128,512'",
+    "loss, '62,250,1000'",
+    "members, '16,64,256'",
+    "fail-over, '32,128'",
+    "leader-place, '250,1000'"
+  })
+  void fourTimesTheClientsKeepTheRate(String name, String clients) throws IOException {
+    String line =
+        String.join(" ", wordsOf(name))
+            .replaceAll(" --vary clients=\\S+|clients=\\d+,", "")
+            .replace("--duration 20s", "--duration 3s");
+    String[] words = (line + " --seeds 1 --vary clients=" + clients).split(" ");
+    String varied = line.replaceFirst(".*--vary (\\S+)=.*", "$1");
+
+    Map<String, List<Double>> curves =
+        run(name, List.of(words), "points.csv").stream()
+            .collect(
+                groupingBy(
+                    row -> row.get("baseline") + " " + row.get(varied),
+                    mapping(row -> SweepTables.figure(row, "answers-per-second"), toList())));
+
+    assertThat(curves)
+        .hasSizeGreaterThan(1)
+        .allSatisfy((_, rates) -> {
+          assertThat(rates).hasSameSizeAs(clients.split(","));
+          for (int at = 1; at < rates.size(); at++) {
+            assertThat(rates.get(at)).as("%s", curves).isGreaterThan(0.95 * rates.get(at - 1));
+          }
+        });
   }
 
   private static double sum(List<Double> rates) {

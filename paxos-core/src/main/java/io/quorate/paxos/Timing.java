@@ -8,7 +8,8 @@ package io.quorate.paxos;
  *     a silent node
  * @param electionTicksMax the longest election timeout; the number is drawn again for each leader
  *     and candidacy
- * @param retransmitTicks after which an unanswered message is sent again
+ * @param retransmitTicks after which an unanswered message is sent again; a leader waits longer if
+ *     its proposals have been late and not lost
  */
 public record Timing(
     int heartbeatTicks, int electionTicksMin, int electionTicksMax, int retransmitTicks) {

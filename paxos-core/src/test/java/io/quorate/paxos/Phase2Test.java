@@ -37,6 +37,10 @@ final class Phase2Test {
     c.inFlight().clear();
 
     c.tick(1);
+    assertThat(proposedTo(2)).as("the probe").containsExactly(3L * BATCH - 1, 0L, 1L, 2L);
+    c.drop("ACCEPT 1->3");
+    c.deliver("ACCEPT 1->2");
+    c.deliver("LEARN 2->1");
     assertThat(proposedTo(2)).hasSize(BATCH).startsWith(0L).endsWith(BATCH - 1L);
     c.inFlight().removeIf(each -> each.type() == EtherType.ACCEPT && each.to() == 3);
     c.deliver("ACCEPT 1->2");

@@ -17,6 +17,7 @@ enum Metric {
   LONGEST_WAIT("longest-wait-ms", 1e6, "longest-wait-ns"),
   REQUESTS("requests-measured", 1, "measured", "requests"),
   RETRIES("retries", 1, "retries"),
+  REPEATED("messages-repeated", 1, "messages-repeated"),
   FRAMES_LOST("frames-lost", 1, "frames-lost");
 
   /** Its name in CSV files, with its unit. */

@@ -91,6 +91,7 @@ public final class FigureLines {
             .when(!has(Figure.CONNECTIONS)),
         connections(result::count),
         line(Label.SLOTS, "{slots} delivered, of these {noops} no-ops and {repeated} repeats"),
+        RunLines.repeated(result.count(Figure.ACCEPTS_REPEATED) + result.count(Figure.REPAIRS)),
         line(Label.SERVICE_HOSTS, serviceHosts()).when(has(Figure.HOST_PACKETS)),
         line(
                 Label.OUT_OF_STEP,

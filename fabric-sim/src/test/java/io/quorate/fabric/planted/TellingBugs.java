@@ -17,7 +17,7 @@ final class TellingBugs {
                   "new Trust(leading.ballot(), learner.nextSlot(),",
                   "new Trust(leading.ballot(), learner.nextSlot() + 1,"),
           named("proposals-not-repeated", "A leader does not propose again what was lost.")
-              .in("paxos/consensus/Proposer", "if (leader.repeatDue()) {", "if (false) {"),
+              .in("paxos/consensus/Retransmission", "if (--ticksLeft > 0) {", "if (true) {"),
           named(
                   "leader-followed-without-a-promise",
                   "A member follows a leader of a higher ballot and does not promise it.")

@@ -112,7 +112,12 @@ final class CalmRunsTest {
   @Test
   void noRequestIsLostWhileAHostResolvesTheServicesAddress() {
     Scenario scenario =
-        scenario(pod("packets", VOLATILE), "clients=64,think=0,timeout=1s", "", 20 * MS, 1);
+        scenario(
+            pod("packets", VOLATILE + ", batch: 1"),
+            "clients=64,think=0,timeout=1s",
+            "",
+            20 * MS,
+            1);
 
     RunResult result = run(scenario);
 

@@ -87,7 +87,10 @@ final class CostAndBaselineStoriesTest {
   @Tag("slow")
   @Test
   void aFullQueueIsCountedAndASaturatedMemberIsNoViolation() {
-    Ran ran = run(star(STATE_MACHINE + "cost: {member: 200us}"), "clients=1000", 1_000, "");
+    Fabric nine =
+        StarNetwork.of(9, VOLATILE + ", batch: 1", STATE_MACHINE + "cost: {member: 50us}");
+
+    Ran ran = run(nine, "clients=1000", 200, "");
 
     assertThat(ran.result.violations()).isEmpty();
     assertThat(ran.result.drops()).containsKey("messages that found a member's queue full");

@@ -34,7 +34,7 @@ final class CrowdStoriesTest {
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", "wan-three-kv"})
   void retriesAreSpreadSoThatASmallWindowServesEveryone(String fabric) {
-    assertThat(drainNs(with(fabric, "window: 4"), "clients=20")).isLessThan(800 * MS);
+    assertThat(drainNs(with(fabric, "window: 4", "batch: 1"), "clients=20")).isLessThan(800 * MS);
   }
 
   /** Each client that gets through evicts a session, and so raises the horizon for the others. */
@@ -47,7 +47,7 @@ final class CrowdStoriesTest {
   @Tag("slow")
   @Test
   void aBacklogMayTakeAsLongAsTheGroupNeedsToServeIt() {
-    Fabric slow = with("wan-three", "window: 4", "disk: {sync: 15ms}");
+    Fabric slow = with("wan-three", "window: 4", "batch: 1", "disk: {sync: 15ms}");
 
     assertThat(drainNs(slow, "clients=100,keys=100,timeout-max=60ms")).isGreaterThan(3000 * MS);
   }

@@ -45,7 +45,8 @@ final class PaxosReader {
    *   <dd>The span of ticks from which election timeouts are drawn; keep it above two heartbeats
    *       and two round trips. Default: 6 to 12 heartbeats.
    *   <dt>{@code retransmit}
-   *   <dd>Ticks after which an unanswered message is sent again. Default: 15.
+   *   <dd>Ticks after which an unanswered message is sent again. A leader repeats only proposals
+   *       that make no progress, and waits longer if they were only late. Default: 15.
    *   <dt>{@code phase1}, {@code phase2}
    *   <dd>How many voters elect a leader, and choose a value. The sum must exceed the number of
    *       voters. Default: majorities; if one is given, the other is the smallest that fits.

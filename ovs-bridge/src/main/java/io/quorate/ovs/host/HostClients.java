@@ -77,7 +77,6 @@ final class HostClients {
             records,
             firstProcess,
             firstNumber);
-    client.measureTimeouts();
     client.reserve(
         config.workload().rate() / OfferedRate.of(config.workload(), serviceFabric).hosts());
     return client;

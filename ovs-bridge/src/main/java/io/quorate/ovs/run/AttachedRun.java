@@ -329,6 +329,7 @@ public final class AttachedRun {
     counters.lost().addAll(links.finish());
     if (load != null) {
       load.addLostFrames(counters.lost());
+      ending.add(RunLines.repeated(load.repeated()));
     }
     Workload workload = plan.workload();
     ending.add(

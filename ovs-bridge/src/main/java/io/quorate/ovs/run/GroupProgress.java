@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -86,6 +87,19 @@ public final class GroupProgress {
         .forEach((name, status) ->
             lost.add(LostFrames.Cause.SWITCH_QUEUE, name, status.framesDroppedByKernel()));
     return lost;
+  }
+
+  /** By switch, the messages that its members have repeated since their start. */
+  Map<String, Long> repeated() {
+    Map<String, Long> counts = new TreeMap<>();
+    processes
+        .answering()
+        .forEach((name, status) ->
+            status.instances().stream()
+                .map(InstanceStatus::repeated)
+                .filter(Objects::nonNull)
+                .forEach(count -> counts.merge(name, count, Long::sum)));
+    return counts;
   }
 
   String fastPath() {

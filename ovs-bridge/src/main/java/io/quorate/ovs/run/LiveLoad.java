@@ -58,6 +58,7 @@ public final class LiveLoad {
   private final FaultPlayer player;
   private final LiveOperators operators;
   private final GroupProgress progress;
+  private final Map<String, Long> repeatedBefore;
   private final Supplier<String> obstacle;
   private final List<String> problems = new ArrayList<>();
   private final List<String> unchecked = new ArrayList<>();
@@ -82,6 +83,7 @@ public final class LiveLoad {
     this.player = player;
     this.operators = operators;
     this.progress = progress;
+    this.repeatedBefore = progress.repeated();
     this.obstacle = obstacle;
   }
 
@@ -303,6 +305,14 @@ public final class LiveLoad {
           "clients",
           each.unsent() + Objects.requireNonNullElse(each.unread(), 0L));
     }
+  }
+
+  /** The messages that members have repeated during this load. */
+  long repeated() {
+    return progress.repeated().entrySet().stream()
+        .mapToLong(
+            each -> Math.max(0, each.getValue() - repeatedBefore.getOrDefault(each.getKey(), 0L)))
+        .sum();
   }
 
   ClientCounts counts() {

@@ -15,6 +15,7 @@ import io.quorate.fabric.measure.RequestsFile;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
+import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.scenario.LongWaits;
 import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
@@ -131,6 +132,7 @@ public final class RunEnding {
             ran.endedNs() - originNs,
             estimates);
     measure(load, scenario.measuring(), ran.counts().retries());
+    add(RunLines.repeated(ran.repeated()));
   }
 
   /** Adds the load's figures after the line of operations, and writes its table of requests. */

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param hosts the service hosts of this switch
  * @param drops packets that the programs did not pass on, by reason
  * @param packetLog null if the switch keeps none, and from an older process
+ * @param repeated proposals and requests for values that the replica has repeated since its start;
+ *     null without a replica, and from an older process
  */
 public record InstanceStatus(
     @JsonKey("place") int serviceIndex,
@@ -58,7 +60,8 @@ public record InstanceStatus(
     @JsonKey("hosts-given-up") List<String> hostsGivenUp,
     List<HostStatus> hosts,
     Map<String, Long> drops,
-    @JsonKey("packet-log") @Nullable LogStatus packetLog) {
+    @JsonKey("packet-log") @Nullable LogStatus packetLog,
+    @Nullable Long repeated) {
 
   public InstanceStatus {
     hosts = Objects.requireNonNullElse(hosts, List.of()); // Older processes lack the field.
@@ -97,7 +100,10 @@ public record InstanceStatus(
         givenUp(logic.hostSide().hosts()),
         logic.hostSide().hosts(),
         drops,
-        logic.hostSide().logStatus());
+        logic.hostSide().logStatus(),
+        replica == null
+            ? null
+            : replica.counters().acceptsRepeated() + replica.counters().repairsAsked());
   }
 
   private static List<String> givenUp(List<HostStatus> hosts) {

@@ -92,6 +92,7 @@ final class PacketLogsTest {
         List.of(),
         hosts,
         Map.of(),
-        log);
+        log,
+        null);
   }
 }

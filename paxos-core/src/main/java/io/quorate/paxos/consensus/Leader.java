@@ -2,7 +2,6 @@ package io.quorate.paxos.consensus;
 
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Timing;
-import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -16,16 +15,10 @@ public final class Leader {
   private final PendingRequests pendingRequests = new PendingRequests();
   private final Followers followers;
   private final Rounds rounds;
-
-  /** The members whose pre-votes have come in this interval of retransmission. */
-  private final BitSet askers = new BitSet();
+  private final Retransmission retransmission;
 
   private long nextSlot;
-  private long repeatBelow;
-  private long repeatEnd;
-  private long repeatedTo;
   private int heartbeatIn;
-  private int repeatIn;
   private boolean paused;
   private boolean leaseReleased;
   private long deliveredBefore;
@@ -40,18 +33,22 @@ public final class Leader {
    * @param timing intervals in ticks
    * @param followers nobody has answered yet
    * @param rounds none begun yet
+   * @param retransmission of the proposals from the take-over on
    */
-  Leader(Ballot ballot, long nextSlot, Timing timing, Followers followers, Rounds rounds) {
+  Leader(
+      Ballot ballot,
+      long nextSlot,
+      Timing timing,
+      Followers followers,
+      Rounds rounds,
+      Retransmission retransmission) {
     this.ballot = ballot;
     this.nextSlot = nextSlot;
-    this.repeatBelow = nextSlot;
-    this.repeatEnd = nextSlot;
-    this.repeatedTo = nextSlot;
     this.timing = timing;
     this.followers = followers;
     this.rounds = rounds;
     this.heartbeatIn = timing.heartbeatTicks();
-    this.repeatIn = timing.retransmitTicks();
+    this.retransmission = retransmission;
   }
 
   public Ballot ballot() {
@@ -66,6 +63,10 @@ public final class Leader {
   /** The heartbeat rounds that confirm this leadership. */
   public Rounds rounds() {
     return rounds;
+  }
+
+  Retransmission retransmission() {
+    return retransmission;
   }
 
   /** The slot that the next value will get. */
@@ -153,15 +154,6 @@ public final class Leader {
     return true;
   }
 
-  /** One tick; true when what is not chosen yet is to be proposed again. */
-  boolean repeatDue() {
-    if (--repeatIn > 0) {
-      return false;
-    }
-    repeatIn = timing.retransmitTicks();
-    return true;
-  }
-
   /**
    * One tick; true when slots have been open for the longest election timeout, and none was
    * delivered: then this node has lost its quorum.
@@ -180,37 +172,5 @@ public final class Leader {
   /** Takes back one of the ticks that {@link #isStuck} has counted. */
   void extendPatience() {
     stuckTicks = Math.max(0, stuckTicks - 1);
-  }
-
-  /** Starts the next interval; what was proposed before the one that ends may be repeated. */
-  void startRepeatInterval() {
-    repeatEnd = repeatBelow;
-    repeatBelow = nextSlot;
-    askers.clear();
-  }
-
-  /** Notes a member's pre-vote; true if it is not its first in this interval. */
-  boolean asksAgain(int member) {
-    boolean hasAsked = askers.get(member);
-    askers.set(member);
-    return hasAsked;
-  }
-
-  /** One more than the last slot that may be repeated in this interval. */
-  long repeatEnd() {
-    return repeatEnd;
-  }
-
-  /** Notes how far this interval's retransmission has come. */
-  void repeated(long below) {
-    repeatedTo = below;
-  }
-
-  /**
-   * True if what was repeated is chosen up to {@code nextSlot} and there is more: a long backlog
-   * goes as fast as it is voted for, and not a batch an interval.
-   */
-  boolean mayRepeatMore(long nextSlot) {
-    return repeatedTo < repeatEnd && nextSlot >= repeatedTo;
   }
 }

@@ -20,6 +20,7 @@ public final class Leadership {
 
   private final MemberIndex members;
   private final Acceptor acceptor;
+  private final Learner learner;
   private final FailureDetector detector;
   private final ReplicaConfig config;
   private final Counts counts;
@@ -48,6 +49,7 @@ public final class Leadership {
   public Leadership(Member member, FailureDetector detector) {
     this.members = member.members();
     this.acceptor = member.acceptor();
+    this.learner = member.learner();
 
     this.counts = member.counts();
 
@@ -180,7 +182,8 @@ public final class Leadership {
     int patienceTicks = config.timing().electionTicksMax();
     Followers followers = new Followers(members.size(), members.selfIndex(), patienceTicks);
     Rounds rounds = new Rounds(members.size(), members.selfIndex());
-    Leader elected = new Leader(ballot, nextSlot, config.timing(), followers, rounds);
+    Retransmission repeats = new Retransmission(config.timing(), learner, nextSlot);
+    Leader elected = new Leader(ballot, nextSlot, config.timing(), followers, rounds, repeats);
     candidate = null;
     leader = elected;
     trust(members.self(), out);

@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Proposer {
 
-  /** The most ACCEPTs that are repeated at once. */
-  private static final int REPEAT_SLOTS = 64;
-
   private final Epochs configurations;
   private final Acceptor acceptor;
   private final Learner learner;
@@ -114,8 +111,8 @@ public final class Proposer {
       leadership.abdicate(out); // Others have chosen slots that it has not given out.
       return false;
     }
-    if (leader.mayRepeatMore(slot)) {
-      repeatAccepts(leader, out);
+    if (leader.retransmission().isUnderWay()) {
+      leader.retransmission().goOn(open -> repeat(leader, open, out));
     }
     return true;
   }
@@ -125,40 +122,23 @@ public final class Proposer {
     if (leader.heartbeatDue()) {
       leadership.heartbeats().send(leader, out);
     }
-    if (leader.repeatDue()) {
-      leader.startRepeatInterval();
-      repeatAccepts(leader, out);
-    }
+    leader.retransmission().tick(leader.nextSlot(), slot -> repeat(leader, slot, out));
   }
 
-  /**
-   * Takes the pre-vote of the member with this index. Its second before this leader's timer has
-   * fired shows that the leader's clock is the slower one, so all open slots are repeated now.
-   */
+  /** Takes the pre-vote of the member with this index, which may be waiting for a lost message. */
   public void onPreVote(Leader leader, int member, EffectSink out) {
-    if (leader.asksAgain(member)) {
-      leader.startRepeatInterval();
-      leader.startRepeatInterval(); // Else the latest slots would wait for a third pre-vote.
-      repeatAccepts(leader, out);
-    }
+    leader.retransmission().onPreVote(member, leader.nextSlot(), slot -> repeat(leader, slot, out));
   }
 
-  /** Proposes again what was proposed at least one interval ago and is not chosen yet: a batch. */
-  private void repeatAccepts(Leader leader, EffectSink out) {
-    int left = REPEAT_SLOTS;
-    long slot = learner.nextSlot();
-    for (; slot < leader.repeatEnd() && left > 0; slot++) {
-      if (learner.chosen(slot) == null) {
-        Value value = acceptor.votedValue(slot);
-        assert value != null
-            : "a leader must propose in every open slot below %s, but has no proposal to repeat in slot %s"
-                .formatted(leader.repeatEnd(), slot);
-        out.add(new Effect.Broadcast(new Accept(leader.ballot(), slot, value)));
-        counts.acceptsRepeated++;
-        left -= MessageSizes.weight(value.length());
-      }
-    }
-    leader.repeated(slot);
+  /** Sends the ACCEPT of an open slot again, and returns its weight. */
+  private int repeat(Leader leader, long slot, EffectSink out) {
+    Value value = acceptor.votedValue(slot);
+    assert value != null
+        : "a leader must propose in every open slot below %s, but has no proposal to repeat in slot %s"
+            .formatted(leader.nextSlot(), slot);
+    out.add(new Effect.Broadcast(new Accept(leader.ballot(), slot, value)));
+    counts.acceptsRepeated++;
+    return MessageSizes.weight(value.length());
   }
 
   /**

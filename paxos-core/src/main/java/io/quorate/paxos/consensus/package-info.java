@@ -19,8 +19,9 @@
  * <p>Read the classes in the order of this table. The paper's proposal number is a {@code Ballot},
  * and an accepted proposal is a vote. The other classes serve elections ({@code FailureDetector},
  * {@code PreVote}, {@code LeaseGrant}), serve the leader ({@code Heartbeats}, {@code Followers},
- * {@code Rounds}, {@code PendingRequests}), or store slots in arrays ({@code Ring}, {@code Votes},
- * {@code Decisions}). {@code Member} bundles the state that all parts share.
+ * {@code Rounds}, {@code Retransmission}, {@code PendingRequests}), or store slots in arrays
+ * ({@code Ring}, {@code Votes}, {@code Decisions}). {@code Member} bundles the state that all parts
+ * share.
  *
  * <p>Where this differs from the paper:
  *

@@ -3,6 +3,8 @@ package io.quorate.paxos.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.paxos.Ballot;
+import io.quorate.paxos.FreshMember;
+import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.Timing;
 import org.junit.jupiter.api.Test;
 
@@ -11,8 +13,15 @@ final class LeaderTest {
 
   private static final Timing TIMING = new Timing(5, 20, 30, 8);
 
+  private final Learner learner = FreshMember.of(ReplicaConfig.of(1, 3)).learner();
   private final Leader leader =
-      new Leader(new Ballot(1, 1), 10, TIMING, new Followers(3, 0, 30), new Rounds(3, 0));
+      new Leader(
+          new Ballot(1, 1),
+          10,
+          TIMING,
+          new Followers(3, 0, 30),
+          new Rounds(3, 0),
+          new Retransmission(TIMING, learner, 10));
 
   private int ticksUntilStuck(long delivered, boolean blocked) {
     for (int tick = 1; tick <= 1_000; tick++) {
@@ -48,22 +57,6 @@ final class LeaderTest {
     assertThat(ticksUntilStuck(10, true))
         .as("unless it may give no slot out")
         .isEqualTo(TIMING.electionTicksMax());
-  }
-
-  @Test
-  void whatAnIntervalMayRepeatIsRepeatedAsFastAsItIsChosen() {
-    for (int slot = 10; slot < 30; slot++) {
-      leader.takeSlot();
-    }
-    leader.startRepeatInterval();
-    leader.startRepeatInterval();
-    assertThat(leader.repeatEnd()).isEqualTo(30);
-
-    leader.repeated(20);
-    assertThat(leader.mayRepeatMore(19)).as("slot 19 is open").isFalse();
-    assertThat(leader.mayRepeatMore(20)).isTrue();
-    leader.repeated(30);
-    assertThat(leader.mayRepeatMore(30)).as("that was all").isFalse();
   }
 
   @Test

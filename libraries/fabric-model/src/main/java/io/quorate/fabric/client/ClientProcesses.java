@@ -47,7 +47,6 @@ public final class ClientProcesses {
   private final @Nullable ProcessPool pool;
 
   private final IntFunction<ClosedLoopClient> newProcess;
-  private boolean measuresTimeouts;
 
   private ClientProcesses(
       Agenda agenda,
@@ -68,9 +67,9 @@ public final class ClientProcesses {
                 agenda,
                 offer.arrivals(random, place, firstNumber / many),
                 offer.processesMax(),
-                new RetryBudget(workload.timeoutNs()),
                 () -> add(processes.size()))
             : null;
+    RetryBudget retries = RetryBudget.of(workload);
     this.newProcess =
         index -> {
           int number = firstNumber + index;
@@ -88,7 +87,8 @@ public final class ClientProcesses {
               records,
               firstProcess + index,
               place < workload.askers(),
-              pool);
+              pool,
+              retries);
         };
     needed(workload, index -> processName(host, firstNumber + index)).forEach(this::add);
   }
@@ -109,9 +109,6 @@ public final class ClientProcesses {
 
   private ClosedLoopClient add(int index) {
     ClosedLoopClient process = newProcess.apply(index);
-    if (measuresTimeouts) {
-      process.measureTimeouts();
-    }
     processes.add(process);
     return process;
   }
@@ -261,15 +258,6 @@ public final class ClientProcesses {
    * @param log receives requests, retries and answers
    */
   public record Records(HistoryRecorder history, TraceLog log) {}
-
-  /**
-   * Adapts the retry timeout to measured round-trip times, for live runs. Call before {@link
-   * #start}.
-   */
-  public void measureTimeouts() {
-    measuresTimeouts = true;
-    processes.forEach(ClosedLoopClient::measureTimeouts);
-  }
 
   /**
    * Starts the processes. In a closed loop, each sends its first request within twice the think

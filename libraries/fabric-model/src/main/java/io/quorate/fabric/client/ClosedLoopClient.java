@@ -33,6 +33,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
   private final RetryTimeout retryTimeout;
   private final @Nullable RequestPlan plan;
   private final @Nullable ProcessPool pool;
+  private final @Nullable RetryBudget retries;
 
   private boolean draining;
   private boolean stopped;
@@ -41,6 +42,11 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
   private long invokedNs;
   private long sentNs;
   private long timeoutNs;
+
+  /** The latest request's numbers in the host's {@link RetryBudget}. */
+  private long firstSending;
+
+  private long lastSending;
 
   /** The latest request's number; the first is 1. */
   private int requestId;
@@ -65,6 +71,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
    * @param process its number in the history
    * @param active false for a process that sends no requests
    * @param pool null in a closed loop
+   * @param retries shared by the processes of the host; null if there is no limit
    */
   ClosedLoopClient(
       Agenda agenda,
@@ -77,7 +84,8 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
       ClientProcesses.Records records,
       int process,
       boolean active,
-      @Nullable ProcessPool pool) {
+      @Nullable ProcessPool pool,
+      @Nullable RetryBudget retries) {
     this.agenda = agenda;
     this.random = random;
     this.channel = channel;
@@ -89,6 +97,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     this.process = process;
     this.active = active;
     this.pool = pool;
+    this.retries = retries;
     this.retryTimeout = new RetryTimeout(workload, random.split("retries"));
     this.plan = RequestPlan.of(workload, name);
     channel.open(this);
@@ -96,10 +105,6 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
 
   void start() {
     pause();
-  }
-
-  void measureTimeouts() {
-    retryTimeout.measure();
   }
 
   boolean isDone() {
@@ -187,8 +192,8 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
       // The timer is obsolete.
     } else if (!pending.mayRepeat() || sends >= channel.sendsMax()) {
       lost(requestId, "no answer");
-    } else if (pool != null && !pool.retries().takeRetry(sentNs, agenda.nowNs())) {
-      agenda.after(workload.timeoutNs(), this, requestId, null);
+    } else if (retries != null && !retries.takeRetry(lastSending, agenda.nowNs())) {
+      agenda.after(retryTimeout.putOff(), this, requestId, null);
     } else {
       timeoutNs = retryTimeout.next();
       log(Kind.RETRY, pending.command());
@@ -219,6 +224,8 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
   private void transmit(RequestSource.Request request) {
     sends++;
     sentNs = agenda.nowNs();
+    lastSending = retries == null ? 0 : retries.nextSending();
+    firstSending = sends == 1 ? lastSending : firstSending;
     datagramCount++;
     channel.send(requestId, request.command());
   }
@@ -280,9 +287,9 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     long nowNs = agenda.nowNs();
     pending = null;
     answeredCount++;
-    retryTimeout.answered(nowNs - invokedNs, sends);
-    if (pool != null) {
-      pool.retries().answered(sentNs, sends, nowNs);
+    retryTimeout.answered(nowNs - sentNs, sends);
+    if (retries != null) {
+      retries.answered(firstSending, sends, nowNs);
     }
     log(Kind.REPLY, answer);
     refusedCount += requests.answered(answer, records.history(), process, nowNs) ? 0 : 1;

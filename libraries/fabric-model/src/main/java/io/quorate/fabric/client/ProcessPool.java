@@ -22,7 +22,6 @@ final class ProcessPool implements EventTarget {
   private final Agenda agenda;
   private final OfferedRate.Arrivals arrivals;
   private final int processesMax;
-  private final RetryBudget retries;
   private final Supplier<ClosedLoopClient> newProcess;
 
   /** The process that was used last comes first, which keeps the sessions in use few. */
@@ -39,12 +38,10 @@ final class ProcessPool implements EventTarget {
       Agenda agenda,
       OfferedRate.Arrivals arrivals,
       int processesMax,
-      RetryBudget retries,
       Supplier<ClosedLoopClient> newProcess) {
     this.agenda = agenda;
     this.arrivals = arrivals;
     this.processesMax = processesMax;
-    this.retries = retries;
     this.newProcess = newProcess;
   }
 
@@ -73,10 +70,6 @@ final class ProcessPool implements EventTarget {
   /** When a request was last answered or given up; 0 if none was. */
   long lastEndNs() {
     return lastEndNs;
-  }
-
-  RetryBudget retries() {
-    return retries;
   }
 
   /** Takes back a process whose request has ended. */

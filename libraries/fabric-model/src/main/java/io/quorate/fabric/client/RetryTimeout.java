@@ -4,9 +4,9 @@ import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.app.Workload;
 
 /**
- * The time that a client waits for a reply before it retries. Simulated runs use the workload's
- * timeout. In live runs, early retries would add load to a busy machine, so the timeout adapts to
- * measured round-trip times as in TCP (RFC 6298), with the workload's timeout as its minimum.
+ * The time that a client waits for a reply before it retries. Early retries would add load to a
+ * busy service, so the timeout adapts to measured round-trip times as in TCP (RFC 6298), with the
+ * workload's timeout as its minimum.
  *
  * <p>Backoff has jitter. Without it, clients that lost their requests together would retry together
  * for ever, and a group with few free slots would refuse most of them each time.
@@ -16,7 +16,6 @@ final class RetryTimeout {
   private final long minNs;
   private final long maxNs;
   private final SeededRandom jitter;
-  private boolean adaptive;
   private long smoothedNs;
   private long variationNs;
 
@@ -30,20 +29,9 @@ final class RetryTimeout {
     this.waitNs = minNs;
   }
 
-  /** Makes the timeout adaptive. */
-  void measure() {
-    adaptive = true;
-  }
-
   /** Returns the timeout for a new request. */
   long first(boolean mayRepeat) {
-    if (!mayRepeat) {
-      return maxNs;
-    }
-    if (!adaptive) {
-      waitNs = minNs;
-    }
-    return waitNs;
+    return mayRepeat ? waitNs : maxNs;
   }
 
   /** Doubles the timeout, and returns between half and all of it for a retry. */
@@ -53,14 +41,17 @@ final class RetryTimeout {
   }
 
   /**
-   * Updates the round-trip estimate.
+   * Updates the round-trip estimate. A retried request gives an ambiguous sample, so the next
+   * request keeps the backed-off timeout (Karn's algorithm). But if a fast service has answered the
+   * retry as fast as ever, the request was lost, and no queue calls for a longer timeout.
    *
-   * @param tookNs time from the first transmission to the reply
-   * @param sends number of transmissions. A retried request gives an ambiguous sample, so it is
-   *     ignored and the next request keeps the backed-off timeout (Karn's algorithm)
+   * @param tookNs time from the last transmission to the reply
+   * @param sends number of transmissions
    */
   void answered(long tookNs, int sends) {
     if (sends > 1) {
+      boolean wasLost = tookNs <= 2 * smoothedNs && 4 * smoothedNs <= minNs;
+      waitNs = wasLost ? minNs : waitNs;
       return;
     }
     if (smoothedNs == 0) {
@@ -70,6 +61,12 @@ final class RetryTimeout {
       variationNs += (Math.abs(tookNs - smoothedNs) - variationNs) / 4;
       smoothedNs += (tookNs - smoothedNs) / 8;
     }
-    waitNs = Math.clamp(smoothedNs + 4 * variationNs, minNs, maxNs);
+    // Without a least margin, steady round trips would leave no room for one that is a bit longer.
+    waitNs = Math.clamp(smoothedNs + Math.max(4 * variationNs, smoothedNs / 2), minNs, maxNs);
+  }
+
+  /** The time after which a retry that was put off is considered again. */
+  long putOff() {
+    return minNs - jitter.nextLong(minNs / 2 + 1);
   }
 }

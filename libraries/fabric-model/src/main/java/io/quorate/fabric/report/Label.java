@@ -85,6 +85,10 @@ public enum Label {
           + " bound](../guarantees/replication.md#a-minority-stops-nobody). It is no part of the"
           + " verdict."),
   HEALING(Part.EVERY_RUN, "healing", "The time from the end of the faults to the last answer."),
+  REPEATED(
+      Part.EVERY_RUN,
+      "repeated",
+      "Proposals that leaders sent again, and members' requests for values that they had missed. A live run leaves out those of members that have restarted since."),
   FRAMES_LOST(
       Part.EVERY_RUN,
       "frames lost",

@@ -93,6 +93,12 @@ public final class RunLines {
     return String.format(Locale.ROOT, "%.2f", ns / 1e6);
   }
 
+  public static Line repeated(long messages) {
+    return Line.of(Label.REPEATED, Line.counted(messages, "message") + " between members")
+        .when(messages > 0)
+        .with("messages-repeated", messages);
+  }
+
   public static Line faults(long count) {
     return Line.of(Label.FAULTS, Long.toString(count));
   }

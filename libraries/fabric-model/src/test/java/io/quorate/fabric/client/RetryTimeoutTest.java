@@ -34,19 +34,28 @@ final class RetryTimeoutTest {
   }
 
   @Test
-  void inVirtualTimeEachRequestWaitsAsTheWorkloadSays() {
-    assertThat(retryTimeout.first(true)).isEqualTo(20 * MS);
+  void aLostRequestOfAFastServiceDoesNotLengthenTheNextWait() {
+    retryTimeout.answered(2 * MS, 1);
     assertThat(retryTimeout.next()).isBetween(20 * MS, 40 * MS);
-    retryTimeout.answered(100 * MS, 2);
+    retryTimeout.answered(3 * MS, 2);
     assertThat(retryTimeout.first(true)).isEqualTo(20 * MS);
-    retryTimeout.answered(100 * MS, 1);
-    assertThat(retryTimeout.first(true)).isEqualTo(20 * MS);
+
+    assertThat(retryTimeout.next()).isBetween(20 * MS, 40 * MS);
+    retryTimeout.answered(10 * MS, 2);
+    assertThat(retryTimeout.first(true)).isEqualTo(40 * MS);
   }
 
   @Test
-  void inRealTimeTheWaitIsWhatAnswersTakeAndFourTimesTheirVariation() {
-    retryTimeout.measure();
+  void steadyRoundTripsLeaveAMargin() {
+    for (int request = 0; request < 100; request++) {
+      retryTimeout.answered(30 * MS, 1);
+    }
 
+    assertThat(retryTimeout.first(true)).isEqualTo(45 * MS);
+  }
+
+  @Test
+  void theWaitIsWhatAnswersTakeAndFourTimesTheirVariation() {
     retryTimeout.answered(30 * MS, 1);
 
     assertThat(retryTimeout.first(true)).isEqualTo(90 * MS);
@@ -54,8 +63,6 @@ final class RetryTimeoutTest {
 
   @Test
   void itIsNeverShorterOrLongerThanTheWorkloadSays() {
-    retryTimeout.measure();
-
     retryTimeout.answered(1 * MS, 1);
     assertThat(retryTimeout.first(true)).isEqualTo(20 * MS);
     retryTimeout.answered(10_000 * MS, 1);
@@ -64,7 +71,6 @@ final class RetryTimeoutTest {
 
   @Test
   void afterARequestThatWasRepeatedTheNextWaitsAsLong() {
-    retryTimeout.measure();
     assertThat(retryTimeout.first(true)).isEqualTo(20 * MS);
     assertThat(retryTimeout.next()).isBetween(20 * MS, 40 * MS);
     assertThat(retryTimeout.next()).isBetween(40 * MS, 80 * MS);
@@ -78,8 +84,6 @@ final class RetryTimeoutTest {
 
   @Test
   void whatMayNotBeRepeatedWaitsLongest() {
-    retryTimeout.measure();
-
     assertThat(retryTimeout.first(false)).isEqualTo(160 * MS);
   }
 }
