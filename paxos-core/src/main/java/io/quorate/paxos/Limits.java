@@ -15,7 +15,7 @@ import io.quorate.paxos.message.MessageSizes;
  *     further requests wait. If it is at least the window, none waits
  * @param batchValues values that wait and then share a slot, 1 to {@value #BATCH_VALUES_MOST}.
  *     While two slots are in flight, a batch that is not full waits, until the next tick at most. A
- *     batch fits a message, and above 1,500 bytes a window of batches fits 128 MiB
+ *     batch fits a message, and is shorter if a window of long ones would exceed 128 MiB
  * @param stepBytes bytes of state that one step writes for a checkpoint or a snapshot, at least 1;
  *     a machine that is not a {@link io.quorate.paxos.machine.PiecewiseStateMachine} writes all at
  *     once. Members may differ in this

@@ -65,6 +65,17 @@ class BatchRuleTest {
   }
 
   @Test
+  void aLargeWindowKeepsTheBatchesOfLongFramesShort() {
+    Limits limits = Limits.DEFAULT.withMessageBytesMax(9_000).withPipeline(100, 1_024);
+    useLimits(limits.withWindowSlots(1 << 16));
+
+    propose(200, 64);
+    roundTrip();
+
+    assertThat(requireNonNull(peers.leader().chosen(2)).length()).isBetween(1_800, 2_048);
+  }
+
+  @Test
   void twoCommandsGoAtOnceAndLaterOnesShareASlot() {
     propose(7, 64);
 

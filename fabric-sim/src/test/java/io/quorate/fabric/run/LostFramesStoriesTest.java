@@ -31,7 +31,7 @@ final class LostFramesStoriesTest {
         "service: {delivery: state machine}",
         "switches: [E, C, T1, T2, T3, T4, T5]",
         "hosts: [{client: c1, on: E, latency: 10us, bandwidth: 10Gbit/s}]",
-        "paxos: {members: [T1, T2, T3, T4, T5], durability: volatile}",
+        "paxos: {members: [T1, T2, T3, T4, T5], durability: volatile, batch: 1}",
         "links: [{between: [C, T1]}, {between: [C, T2]}, {between: [C, T3]}, {between: [C, T4]},",
         "  {between: [C, T5]}, {between: [C, E]" + more + "}]");
   }

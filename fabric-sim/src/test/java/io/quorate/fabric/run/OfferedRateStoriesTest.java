@@ -35,7 +35,8 @@ class OfferedRateStoriesTest {
         link.formatted("C, T1", "100us"),
         link.formatted("C, T2", "100us"),
         link.formatted("C, T3", "100us"),
-        "paxos: {members: [T1, T2, T3], durability: volatile, retransmit: 500 ticks, election: 2000..4000 ticks}",
+        "paxos: {members: [T1, T2, T3], durability: volatile, batch: 1,",
+        "  retransmit: 500 ticks, election: 2000..4000 ticks}",
         "cost: {member: %s}".formatted(cost));
   }
 

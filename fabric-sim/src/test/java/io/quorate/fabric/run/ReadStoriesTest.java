@@ -35,7 +35,7 @@ class ReadStoriesTest {
   @Test
   void withAnIndexReadsTakeNoSlotAndShareRounds() {
     RunResult run =
-        scenario("leaf-spine-five-kv")
+        scenario(TestFabrics.changed("leaf-spine-five-kv", "paxos:\n", "paxos:\n  batch: 1\n"))
             .asking("clients=4,reads=80,think=0ms")
             .lasting("0.3s")
             .isFine();

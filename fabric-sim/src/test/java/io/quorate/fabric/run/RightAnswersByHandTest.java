@@ -2,7 +2,6 @@ package io.quorate.fabric.run;
 
 import static io.quorate.fabric.run.StarNetwork.PACKETS;
 import static io.quorate.fabric.run.StarNetwork.STATE_MACHINE;
-import static io.quorate.fabric.run.StarNetwork.VOLATILE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -27,13 +26,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The simulator's figures equal those that follow from the {@link StarNetwork} by counting. Clients
- * only write, and never pause. T1 leads unless a test says otherwise.
+ * only write, never pause, and share no slots. T1 leads unless a test says otherwise.
  */
 final class RightAnswersByHandTest {
 
   private static final long US = 1_000;
   private static final long MS = 1_000_000;
   private static final Percentage CLOSE = withinPercentage(2);
+  private static final String VOLATILE = StarNetwork.VOLATILE + ", batch: 1";
   private static final String COST = STATE_MACHINE + "cost: {member: 10us}";
 
   private static final Fabric THREE = StarNetwork.of(3, VOLATILE, STATE_MACHINE);

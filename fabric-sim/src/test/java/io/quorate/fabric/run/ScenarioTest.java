@@ -32,7 +32,8 @@ class ScenarioTest {
 
   @Test
   void clientsThatDoNotFitTheWindowAreGivenARoundForEachWindowAheadOfThem() {
-    Fabric narrow = TestFabrics.changed("wan-three", "paxos:\n", "paxos:\n  window: 4\n");
+    Fabric narrow =
+        TestFabrics.changed("wan-three", "paxos:\n", "paxos:\n  window: 4\n  batch: 1\n");
     long usualNs = with().patienceNs();
 
     long roundNs = patienceNs(narrow, 2) - usualNs;

@@ -23,7 +23,7 @@ class SeveralGroupsStoriesTest {
         .allSatisfy(service -> {
           assertThat(service.verdict()).isInstanceOf(Verdict.Valid.class);
           assertThat(service.answered()).isGreaterThan(100);
-          assertThat(service.slots()).isEqualTo(service.answered());
+          assertThat(service.slots()).as("some are shared").isBetween(100L, service.answered());
         });
     assertThat(run.count(Figure.ELECTIONS)).isZero();
     assertThat(run.count(Figure.RETRIES)).isZero();

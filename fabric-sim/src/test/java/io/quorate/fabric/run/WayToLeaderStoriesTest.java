@@ -56,7 +56,7 @@ final class WayToLeaderStoriesTest {
             "  - {between: [A, B], latency: 5ms}",
             "  - {between: [A, C], latency: 5ms}",
             "  - {between: [B, C], latency: 5ms}",
-            "paxos: {members: [A, B, C], durability: volatile}");
+            "paxos: {members: [A, B, C], durability: volatile, batch: 1}");
 
     RunResult result = run(fabric, workload, "", 1_500 * MS);
 

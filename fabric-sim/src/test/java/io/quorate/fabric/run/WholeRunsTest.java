@@ -14,6 +14,7 @@ import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TimelineWriter;
@@ -41,6 +42,10 @@ class WholeRunsTest {
   }
 
   private static Story demo(String fabric) {
+    return demo(TestFabrics.shipped(fabric));
+  }
+
+  private static Story demo(Fabric fabric) {
     int ms = Math.max(500, Rounds.of(1_500));
     return scenario(fabric).seed(7).lasting(ms / 1e3 + "s").withDrawnFaults();
   }
@@ -204,7 +209,8 @@ class WholeRunsTest {
 
   @Test
   void figuresAddUp() {
-    RunResult run = demo("wan-three").isFine();
+    RunResult run =
+        demo(TestFabrics.changed("wan-three", "paxos:\n", "paxos:\n  batch: 1\n")).isFine();
 
     assertThat(run.count(Figure.SENT))
         .isEqualTo(run.count(Figure.OPERATIONS) + run.count(Figure.RETRIES));

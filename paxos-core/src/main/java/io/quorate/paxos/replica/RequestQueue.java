@@ -43,11 +43,15 @@ final class RequestQueue {
 
   RequestQueue(Limits limits) {
     this.batchValues = limits.batchValues();
-    int shareBytes =
-        Math.max(Limits.DEFAULT.messageBytesMax(), WINDOW_BYTES_MAX / limits.windowSlots());
-    this.batchBytesMax =
-        MessageSizes.pageBytes(Math.min(limits.messageBytesMax(), shareBytes)) - MessageSizes.VOTE;
+    this.batchBytesMax = MessageSizes.pageBytes(batchMessageBytes(limits)) - MessageSizes.VOTE;
     this.waitingMax = limits.waitingMax();
+  }
+
+  /** A group with long values has its own limit, in {@code catchup.LogRetention}. */
+  private static int batchMessageBytes(Limits limits) {
+    int bytes = limits.messageBytesMax();
+    int share = Math.max(Limits.DEFAULT.messageBytesMax(), WINDOW_BYTES_MAX / limits.windowSlots());
+    return bytes > Limits.MESSAGE_BYTES_MOST ? bytes : Math.min(bytes, share);
   }
 
   boolean isEmpty() {

@@ -258,7 +258,8 @@ final class ServiceHostsLiveTest {
   @Test
   void framesOfTheLargestMtuReachTheProcessesAndABurstSharesFrames(@TempDir Path folder)
       throws IOException {
-    String text = FABRIC.formatted("", "h3") + "mtu: 9216\n";
+    String text =
+        FABRIC.formatted("", "h3").replace("paxos: {", "paxos: {batch: 1, ") + "mtu: 9216\n";
     try (TestFabric jumbo = fabric(folder, text, HostOptions.DEFAULT);
         MemcachedClient writer = client(jumbo)) {
       assertThat(writer.ask(MemcachedClient.set("long", "x".repeat(30_000)))).isEqualTo("STORED");
