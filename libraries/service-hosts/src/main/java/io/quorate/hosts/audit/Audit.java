@@ -7,6 +7,8 @@ import io.quorate.hosts.log.LogEntry;
 import io.quorate.hosts.log.PacketLog;
 import io.quorate.hosts.log.ReplyDigest;
 import io.quorate.hosts.log.Request;
+import io.quorate.hosts.log.Stretch;
+import io.quorate.hosts.log.View;
 import io.quorate.hosts.log.Views;
 import io.quorate.hosts.site.Note;
 import io.quorate.hosts.site.ReplyDigests;
@@ -23,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Audit {
   private static final int ENTRIES_MAX = 1 << 10;
+
+  /** A stretch of equal replies takes about as long as the tallies of so many entries. */
+  private static final int STRETCH_ENTRIES = 64;
+
   private static final int ROUND_PATIENCES = 5;
   private static final int BACKLOG_BYTES_MAX = 1 << 17;
 
@@ -225,6 +231,10 @@ public final class Audit {
         return false;
       }
       LogEntry entry = log.entryAt(offset);
+      if (entry != null && entry.isStep() && isEqual(offset, entry.number())) {
+        left -= passEqual(offset, entry, read);
+        continue;
+      }
       if (entry == null || !passes(offset, entry, offset < settled)) {
         state = state instanceof State.Moving ? new State.Waiting(site.nowNs()) : state;
         return false;
@@ -232,6 +242,20 @@ public final class Audit {
       moveTo(offset + entry.length());
     }
     return true;
+  }
+
+  /** True if the request needs no tally. An equal reply may still end a shift of its socket. */
+  private boolean isEqual(long offset, long request) {
+    return shifts.isEmpty() && digests.equal.has(views.at(offset), host, request);
+  }
+
+  /** Passes a step that {@link #isEqual}, and more such steps; returns their cost in entries. */
+  private int passEqual(long offset, LogEntry step, long read) {
+    View view = views.latest();
+    Stretch more = offset < view.from() ? null : digests.equal.from(view, host, offset, step, read);
+    number = more == null ? step.number() : more.number();
+    moveTo(more == null ? offset + step.length() : more.to());
+    return more == null ? 0 : STRETCH_ENTRIES;
   }
 
   private boolean passes(long offset, LogEntry entry, boolean isSettled) {

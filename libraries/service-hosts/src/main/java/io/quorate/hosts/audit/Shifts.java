@@ -19,6 +19,10 @@ final class Shifts {
   private final Map<Long, Balance> bySocket = new LinkedHashMap<>();
   private int debts;
 
+  boolean isEmpty() {
+    return bySocket.isEmpty();
+  }
+
   /** True if a differing reply to this socket may only be shifted. */
   boolean mayExplain(long socket) {
     return bySocket.containsKey(socket);

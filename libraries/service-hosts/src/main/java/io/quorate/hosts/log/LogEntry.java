@@ -294,7 +294,7 @@ public record LogEntry(
     };
   }
 
-  private static int checksum(byte[] bytes, int at, int length) {
+  static int checksum(byte[] bytes, int at, int length) {
     CRC32C crc = new CRC32C();
     crc.update(bytes, at + CHECKED_FROM, length - CHECKED_FROM);
     return (int) crc.getValue();

@@ -157,21 +157,37 @@ public record ReplyDigest(
         isMissed || other.isMissed || (sum != other.sum && !isBeginning));
   }
 
-  public ByteBuffer put(ByteBuffer out) {
+  /** The first four stored bytes, which {@link #first} and {@link #sum} follow. */
+  int head() {
     int gapless = source == Source.HOST ? GAPLESS_HOST : GAPLESS_EDGE;
     int kind =
         (isGapless ? gapless : source.ordinal()) << DATAGRAMS_BITS
             | Math.min(datagrams, DATAGRAMS_MAX);
-    out.putShort((short) kind)
-        .putShort((short) (overlap | (isLate ? LATE : 0) | (isMissed ? WAS_MISSED : 0)));
-    return out.putInt(first).putInt(sum);
+    return kind << Short.SIZE
+        | (char) (overlap | (isLate ? LATE : 0) | (isMissed ? WAS_MISSED : 0));
+  }
+
+  /** The datagrams of a host's reply with this {@link #head}; 0 for a draft or another source. */
+  static int finalDatagrams(int head) {
+    int stored = head >>> (Short.SIZE + DATAGRAMS_BITS);
+    boolean isFinal =
+        stored == Source.UNSURE_HOST.ordinal()
+            ? (head & OVERLAP_UNKNOWN) != OVERLAP_UNKNOWN
+            : stored == Source.HOST.ordinal() || stored == GAPLESS_HOST;
+    return isFinal ? (head >>> Short.SIZE) & DATAGRAMS_MAX : 0;
+  }
+
+  public ByteBuffer put(ByteBuffer out) {
+    return out.putInt(head()).putInt(first).putInt(sum);
   }
 
   public static ReplyDigest get(ByteBuffer in) {
-    int kind = Short.toUnsignedInt(in.getShort());
-    int timing = Short.toUnsignedInt(in.getShort());
-    int first = in.getInt();
-    int sum = in.getInt();
+    return of(in.getInt(), in.getInt(), in.getInt());
+  }
+
+  static ReplyDigest of(int head, int first, int sum) {
+    int kind = head >>> Short.SIZE;
+    int timing = (char) head;
     int stored = kind >> DATAGRAMS_BITS;
     Source source =
         switch (stored) {

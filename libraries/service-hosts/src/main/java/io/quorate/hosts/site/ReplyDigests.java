@@ -4,7 +4,6 @@ import io.quorate.hosts.log.DigestFiles;
 import io.quorate.hosts.log.LogEntry;
 import io.quorate.hosts.log.PacketLog;
 import io.quorate.hosts.log.ReplyDigest;
-import java.nio.ByteBuffer;
 import java.util.stream.IntStream;
 
 /**
@@ -12,6 +11,8 @@ import java.util.stream.IntStream;
  * those of its own hosts, and keeps copies of those that other members have sent.
  */
 public final class ReplyDigests {
+
+  public final EqualReplies equal;
 
   private final Site site;
   private final DigestFiles files;
@@ -26,6 +27,7 @@ public final class ReplyDigests {
     this.site = site;
     this.files = new DigestFiles(site.setup.files(), site.hosts.size(), site.output::count);
     this.log = log;
+    this.equal = new EqualReplies(site, log, files);
     LogEntry unsynced = log.peek(log.synced());
     files.rewriteFrom(unsynced == null ? 0 : unsynced.number() - DigestFiles.PER_FILE);
   }
@@ -50,13 +52,7 @@ public final class ReplyDigests {
 
   /** Copies another member's digests. A copy stays if that member has lost the digest. */
   public void copy(int host, long from, byte[] bytes) {
-    ByteBuffer in = ByteBuffer.wrap(bytes);
-    for (long number = from; in.remaining() >= ReplyDigest.BYTES; number++) {
-      ReplyDigest digest = ReplyDigest.get(in);
-      if (digest.hasReply() || !of(number, host).hasReply()) {
-        put(number, host, digest);
-      }
-    }
+    files.copy(host, from, bytes, oldest, log.requests() + DigestFiles.PER_FILE);
   }
 
   /** Writes what is new, and deletes the files of requests that have left the log. */
@@ -84,11 +80,8 @@ public final class ReplyDigests {
     do {
       long below = node == site.node ? end : Math.min(end, from + perNote);
       int count = node == site.node ? 0 : (int) (below - from);
-      ByteBuffer out = ByteBuffer.allocate(count * ReplyDigest.BYTES);
-      for (long number = from; number < from + count; number++) {
-        of(number, report.voter().host()).put(out);
-      }
-      site.output.toMember(node, new Note.Digests(report, from, below, out.array()).encode());
+      byte[] bytes = files.encode(report.voter().host(), from, count);
+      site.output.toMember(node, new Note.Digests(report, from, below, bytes).encode());
       from = below;
     } while (from < end);
   }

@@ -194,6 +194,20 @@ final class SeatTest {
   }
 
   @Test
+  void aLateDatagramIsKeptWithItsOwnRequest() {
+    Request first = request();
+    Request second = request();
+    seat.add(new Reply(first, 0, 0, bytes("a"), false));
+    replies(second);
+    seat.add(new Reply(first, 1, 0, bytes("b"), false));
+
+    assertThat(seat.replyTo(first.offset()))
+        .map(Reply::payload)
+        .containsExactly(bytes("a"), bytes("b"));
+    assertThat(seat.replyTo(second.offset())).hasSize(1);
+  }
+
+  @Test
   void aReplyIsKeptAsLongAsARetryCanNameItsRequest() {
     long reach = member.packets.retryReachBytes();
     replies(request());
