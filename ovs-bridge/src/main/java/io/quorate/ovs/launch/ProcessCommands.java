@@ -41,16 +41,17 @@ public final class ProcessCommands {
     if (!crowded) {
       return JavaCommand.thorough(LiveMain.class, heap);
     }
-    return switches > 1
-        ? sharedJvm(LiveMain.class, live, heap)
-        : JavaCommand.prompt(LiveMain.class, heap);
+    if (switches == 1) {
+      return JavaCommand.prompt(LiveMain.class, heap); // After a fault it should soon be back.
+    }
+    return hasEmulatedLinks(live)
+        ? JavaCommand.busy(LiveMain.class, heap)
+        : JavaCommand.patient(LiveMain.class, heap);
   }
 
   /** Behind emulated links too few requests come through for C2 to pay. */
-  private static List<String> sharedJvm(Class<?> main, Deployment live, String heap) {
-    return live instanceof LiveFabric built && built.links() == LinkMode.EMULATED
-        ? JavaCommand.prompt(main, heap)
-        : JavaCommand.patient(main, heap);
+  private static boolean hasEmulatedLinks(Deployment live) {
+    return live instanceof LiveFabric built && built.links() == LinkMode.EMULATED;
   }
 
   /**
@@ -70,7 +71,11 @@ public final class ProcessCommands {
       return daemon(heapMiB, LiveMain.SERVERS, runDirectory, JsonText.write(options));
     }
     List<String> command = new ArrayList<>(Shell.URGENT);
-    command.addAll(sharedJvm(LiveMain.class, live, "-Xmx" + heapMiB + "m"));
+    String heap = "-Xmx" + heapMiB + "m";
+    command.addAll(
+        hasEmulatedLinks(live)
+            ? JavaCommand.prompt(LiveMain.class, heap)
+            : JavaCommand.patient(LiveMain.class, heap));
     command.addAll(List.of(LiveMain.SERVERS, runDirectory.toString(), JsonText.write(options)));
     return command;
   }

@@ -16,8 +16,10 @@ public final class JavaCommand {
 
   public static final String MACHINE_ID = "02:00:00:00:00:01";
 
+  private static final String STARTUP_CACHE = "-XX:AOTCache=";
+
   /** Options of this process that its children have too: assertions, and a quicker start. */
-  private static final List<String> INHERITED = List.of("-ea", "-XX:AOTCache=", "-Xlog:");
+  private static final List<String> INHERITED = List.of("-ea", STARTUP_CACHE, "-Xlog:");
 
   /** Replayed training would compile much at the start. Other JDKs may lack the option. */
   private static final List<String> UNTRAINED =
@@ -70,6 +72,17 @@ public final class JavaCommand {
    */
   public static List<String> prompt(Class<?> main, String heap) {
     return of(main, heap, untrained(withHugePages(EARLY_C1)));
+  }
+
+  /**
+   * As {@link #prompt}, for the process that limits the rate. It starts more slowly, without the
+   * startup cache, because C1's code calls method handles for the lambdas that the cache has
+   * linked.
+   */
+  public static List<String> busy(Class<?> main, String heap) {
+    List<String> command = prompt(main, heap);
+    command.removeIf(each -> each.startsWith(STARTUP_CACHE));
+    return command;
   }
 
   /**
