@@ -8,6 +8,7 @@ import io.quorate.node.log.LogOptions;
 import io.quorate.operations.server.FirstFiles;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.run.LiveSettings;
+import io.quorate.ovs.run.ShortLinks;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.ServersMain;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -50,7 +51,8 @@ final class LiveBuildOptions {
       paramLabel = "emulated|direct",
       description =
           "Emulate the fabric's latency, bandwidth and loss, or connect the ports directly."
-              + " Default: emulated, but `live up` emulates only when the file, a capture or a fault needs that.")
+              + " Default: `live run` emulates all links but those of at most 50us that no fault hits,"
+              + " and `live up` emulates only when the file, a capture or a fault needs that.")
   private @Nullable String links;
 
   @Option(
@@ -243,7 +245,11 @@ final class LiveBuildOptions {
     LiveFabrics.requireSupported(fabric, launch);
     var _ = new FirstFiles(options().runDirectory(fabric.name()), launch.hosts().files()).digest();
     UpOptions options = faults == null ? standingOptions(fabric) : options();
-    LiveFabric live = hold.take(() -> LiveFabric.up(fabric, file, options));
+    List<String> direct =
+        faults != null && links == null && capture == null
+            ? ShortLinks.of(fabric, faults)
+            : List.of();
+    LiveFabric live = hold.take(() -> LiveFabric.up(fabric, file, options, direct));
     if (faults == null && launch.server() != null) {
       ServersMain.leaveHostsUntapped(live);
     }

@@ -87,6 +87,20 @@ final class LiveVerbIT {
   }
 
   @Test
+  @Tag("long")
+  void aRunEmulatesOnlyThoseShortLinksThatItsFaultsHit() throws IOException, InterruptedException {
+    Path faults =
+        Files.writeString(
+            root.resolve("faults.yaml"), "faults: [{at: 200ms, for: 600ms, link-down: h2-S1}]");
+
+    Invocation run =
+        live("run", "fabrics/wan-three.yaml", "--duration=1s", "--faults", faults.toString());
+
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    assertThat(run.field("ignored")).contains("hosts.latency", "(h1-S1, h3-S1, h4-S2 and 5 more)");
+  }
+
+  @Test
   void aNetworkWithoutPaxosIsRunToo() throws IOException, InterruptedException {
     Path fabric =
         Files.writeString(

@@ -91,7 +91,20 @@ public final class PointCommands {
     words.addAll(setUp(point));
     words.addAll(load(point, seed));
     words.addAll(experiment.driverOptions());
+    if (driver == Driver.LIVE
+        && comparesFabrics()
+        && words.stream().noneMatch(each -> each.startsWith("--links"))) {
+      words.addAll(List.of("--links", "emulated")); // The fabrics may differ only in short links.
+    }
     return new PlannedRun(point, driver, seed, words);
+  }
+
+  private boolean comparesFabrics() {
+    Map<String, String> first = experiment.grid().points().getFirst().values();
+    return experiment.grid().points().stream()
+        .flatMap(point -> point.values().entrySet().stream())
+        .filter(each -> each.getKey().equals(Variable.BASELINE) || isFabricKey(each.getKey()))
+        .anyMatch(each -> !each.getValue().equals(first.get(each.getKey())));
   }
 
   /**

@@ -79,9 +79,7 @@ public final class LiveRun {
     }
     FabricProcesses processes = FabricProcesses.sharing(live, wanted, scenario.faults());
     String restart = "";
-    if (live.links() == LinkMode.ON_DEMAND
-        && scenario.faults().faults().stream()
-            .anyMatch(each -> SwitchFaultInjector.isOfLinks(each.fault()))) {
+    if (needsEmulation(live, scenario)) {
       restart = "the faults need emulated links";
       processes.killAll();
       live.emulateLinks();
@@ -102,6 +100,14 @@ public final class LiveRun {
     }
     LiveResult result = execute(live, processes, scenario, directory.draft(), budget, logger);
     return directory.finish(LiveRunDirectory.Heading.of(scenario).with(result.faults()), result);
+  }
+
+  /** True if a fault may hit a link that is direct at present, but can be emulated. */
+  private static boolean needsEmulation(LiveFabric live, LiveScenario scenario) {
+    return live.links() == LinkMode.ON_DEMAND
+        ? scenario.faults().faults().stream()
+            .anyMatch(each -> SwitchFaultInjector.isOfLinks(each.fault()))
+        : !ShortLinks.of(live.fabric(), scenario.faults()).containsAll(live.directLinks());
   }
 
   /**
@@ -174,7 +180,8 @@ public final class LiveRun {
     ending.measure(scenario, load, originNs);
     load.addLostFrames(tally.lost());
     ending.add(
-        new LiveSettings(live.fabric(), live.links(), LaunchOptions.of(live)).ignored(scenario));
+        new LiveSettings(live.fabric(), live.links(), live.directLinks(), LaunchOptions.of(live))
+            .ignored(scenario));
     problems.addAll(ending.judge(load.breaks(), faults.player().begun(), originNs));
     return ending.finish(tally, scenario.workload(), originNs, problems, load.unchecked());
   }

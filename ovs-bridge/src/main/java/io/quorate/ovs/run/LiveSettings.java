@@ -13,16 +13,24 @@ import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LinkMode;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Asks {@link IgnoredSettings} about a live or attached fabric.
  *
+ * @param directLinks the names of short links that are direct among emulated ones
  * @param launch null for a plain network, and on several machines, where other commands have
  *     started the processes
  */
-public record LiveSettings(Fabric fabric, LinkMode links, @Nullable LaunchOptions launch) {
+public record LiveSettings(
+    Fabric fabric, LinkMode links, List<String> directLinks, @Nullable LaunchOptions launch) {
+
+  /** For a fabric whose links all have one mode. */
+  public LiveSettings(Fabric fabric, LinkMode links, @Nullable LaunchOptions launch) {
+    this(fabric, links, List.of(), launch);
+  }
 
   /** For a fabric that stays up. */
   public Line ignored() {
@@ -43,7 +51,7 @@ public record LiveSettings(Fabric fabric, LinkMode links, @Nullable LaunchOption
     if (driver == Driver.ATTACHED) {
       given.remove(Circumstance.NO_FAST_PATH); // There it is the default.
     }
-    return new IgnoredSettings(driver, fabric, workload, application, given).line();
+    return new IgnoredSettings(driver, fabric, workload, application, given).line(directLinks);
   }
 
   private boolean holds(Circumstance circumstance) {

@@ -75,12 +75,23 @@ public final class LiveFabric implements Deployment {
 
   /** Builds a fabric and keeps a copy of {@code fabricFile}. A failure leaves nothing behind. */
   public static LiveFabric up(Fabric fabric, Path fabricFile, UpOptions options) {
-    return up(fabric, fabricFile, options, _ -> {});
+    return up(fabric, fabricFile, options, List.of());
+  }
+
+  /** The links with these names are direct, even if the others are emulated. */
+  public static LiveFabric up(
+      Fabric fabric, Path fabricFile, UpOptions options, List<String> directLinks) {
+    assert directLinks.isEmpty() || options.capture() == null : "a capture would lack links";
+    return up(fabric, fabricFile, options, directLinks, _ -> {});
   }
 
   /** Reports the name of each step before it runs. */
   static LiveFabric up(
-      Fabric fabric, Path fabricFile, UpOptions options, Consumer<String> beforeStep) {
+      Fabric fabric,
+      Path fabricFile,
+      UpOptions options,
+      List<String> directLinks,
+      Consumer<String> beforeStep) {
     Path directory = options.runDirectory(fabric.name());
     if (directory.toString().length() > SOCKET_PATH_BYTES_MAX - SOCKET_NAME_BYTES_MAX) {
       throw new TopologyException(
@@ -93,7 +104,8 @@ public final class LiveFabric implements Deployment {
             "a live fabric " + fabric.name() + " already exists; stop it with quorate live down");
       }
       LiveFabric live =
-          new LiveFabric(fabric, directory, RunState.planned(fabric, directory, options));
+          new LiveFabric(
+              fabric, directory, RunState.planned(fabric, directory, options, directLinks));
       Namespaces.refuseTaken(live.shell, live.state.namespaces());
       try {
         live.build(fabricFile, options, beforeStep);
@@ -146,20 +158,21 @@ public final class LiveFabric implements Deployment {
     command.addAll(
         LinkProcess.command(
             RunFile.DESCRIPTION.in(directory), files.linkSocket(), state.seed(), capture));
-    if (!part.isWhole()) {
-      command.add(LinkProcess.only(fabric.links().stream().filter(part::emulates).toList()));
+    if (!part.isWhole() || !directLinks().isEmpty()) {
+      command.add(LinkProcess.only(fabric.links().stream().filter(wiring()::isRelayed).toList()));
     }
     start(LINKS, names.linkNamespace(), command);
   }
 
   /**
-   * Replaces links on demand with emulated links. End the switches' processes and the servers
-   * first. The namespaces stay, with the user's programs in them.
+   * Replaces links on demand, or the {@link #directLinks}, with emulated links. End the switches'
+   * processes and the servers first. The namespaces stay, with the user's programs in them.
    */
   public void emulateLinks() {
-    assert links() == LinkMode.ON_DEMAND;
+    assert links() == LinkMode.ON_DEMAND || !directLinks().isEmpty();
     VethPairs direct = wiring();
-    remember(state.with(LinkMode.EMULATED, false).describing(fabric, directory));
+    remember(state.emulating().describing(fabric, directory));
+    state.process(LINKS).ifPresent(each -> each.end(true));
     stopSwitchDaemon(true);
     direct.removeAll();
     wiring().lay();
@@ -331,7 +344,7 @@ public final class LiveFabric implements Deployment {
   }
 
   VethPairs wiring() {
-    return new VethPairs(fabric, part, names, state.links(), shell);
+    return new VethPairs(fabric, part, names, state.links(), state.directLinks(), shell);
   }
 
   HostBonds bonds() {
@@ -349,6 +362,11 @@ public final class LiveFabric implements Deployment {
 
   public LinkMode links() {
     return state.links();
+  }
+
+  /** The names of the links that are direct although {@link #links} is emulated. */
+  public List<String> directLinks() {
+    return state.directLinks();
   }
 
   public PortType portType() {

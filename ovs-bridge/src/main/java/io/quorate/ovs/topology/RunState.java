@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lists what a live fabric consists of. It is written first and deleted last.
  *
+ * @param directLinks the names of links that are direct although {@code links} is emulated
  * @param captured true if the links write a capture; older files lack it
  * @param ready true once everything is built
  * @param interfaces each as {@code namespace/interface}; after a reload, the numbers of the link
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 record RunState(
     String fabric,
     LinkMode links,
+    List<String> directLinks,
     PortType portType,
     DatapathKind datapath,
     int socketBufferBytes,
@@ -42,17 +44,23 @@ record RunState(
   /** Only for {@link LinkMode#ON_DEMAND}, which release 0.5.0 does not know. */
   private static final long FORMAT_ON_DEMAND = 2;
 
+  /** Only with {@link #directLinks}, which release 0.8.0 does not know. */
+  private static final long FORMAT_PARTLY_DIRECT = 3;
+
   RunState {
+    directLinks = List.copyOf(Objects.requireNonNullElse(directLinks, List.of()));
     datapath = Objects.requireNonNullElse(datapath, DatapathKind.USERSPACE); // Older files lack it.
     namespaces = List.copyOf(namespaces);
     interfaces = List.copyOf(interfaces);
     processes = List.copyOf(processes);
   }
 
-  static RunState planned(Fabric fabric, Path directory, UpOptions options) {
+  static RunState planned(
+      Fabric fabric, Path directory, UpOptions options, List<String> directLinks) {
     return new RunState(
             fabric.name(),
             options.links(),
+            directLinks,
             options.portType(),
             options.datapath().resolve(fabric, options.portType()),
             options.socketBufferBytes(),
@@ -78,13 +86,14 @@ record RunState(
     }
     List<String> ends = new ArrayList<>();
     for (VethPair wire :
-        new VethPairs(description, part, names, links, new Shell(directory)).wires()) {
+        new VethPairs(description, part, names, links, directLinks, new Shell(directory)).wires()) {
       ends.add(wire.namespaceA() + "/" + wire.a());
       ends.add(wire.namespaceB() + "/" + wire.b());
     }
     return new RunState(
         fabric,
         links,
+        directLinks,
         portType,
         datapath,
         socketBufferBytes,
@@ -97,13 +106,19 @@ record RunState(
   }
 
   RunState readyNow() {
-    return with(links, true);
+    return with(links, directLinks, true);
   }
 
-  RunState with(LinkMode mode, boolean isReady) {
+  /** While all links are being replaced with emulated ones. */
+  RunState emulating() {
+    return with(LinkMode.EMULATED, List.of(), false);
+  }
+
+  private RunState with(LinkMode mode, List<String> direct, boolean isReady) {
     return new RunState(
         fabric,
         mode,
+        direct,
         portType,
         datapath,
         socketBufferBytes,
@@ -130,6 +145,7 @@ record RunState(
     return new RunState(
         fabric,
         links,
+        directLinks,
         portType,
         datapath,
         socketBufferBytes,
@@ -147,8 +163,12 @@ record RunState(
 
   void write(Path directory) {
     long format = links == LinkMode.ON_DEMAND ? FORMAT_ON_DEMAND : FORMAT;
-    Map<String, @Nullable Object> document = new LinkedHashMap<>(Map.of("format", format));
+    Map<String, @Nullable Object> document = new LinkedHashMap<>();
+    document.put("format", directLinks.isEmpty() ? format : FORMAT_PARTLY_DIRECT);
     document.putAll(JsonRecords.fields(this));
+    if (directLinks.isEmpty()) {
+      document.remove("directLinks");
+    }
     try {
       JsonText.write(RunFile.STATE.in(directory), document);
     } catch (IOException e) {
@@ -165,10 +185,10 @@ record RunState(
     try {
       JsonObject fields = JsonText.read(file);
       long format = fields.number("format");
-      if (format != FORMAT && format != FORMAT_ON_DEMAND) {
+      if (format < FORMAT || format > FORMAT_PARTLY_DIRECT) {
         throw new IllegalArgumentException(
-            "format %s, but this version reads format %s or %s"
-                .formatted(format, FORMAT, FORMAT_ON_DEMAND));
+            "format %s, but this version reads formats %s to %s"
+                .formatted(format, FORMAT, FORMAT_PARTLY_DIRECT));
       }
       return JsonRecords.of(RunState.class, fields);
     } catch (IOException e) {

@@ -36,14 +36,22 @@ final class VethPairs {
   private final LinkPorts plugs;
   private final LiveNames names;
   private final LinkMode mode;
+  private final List<String> directLinks;
   private final Shell shell;
 
-  VethPairs(Fabric fabric, Part part, LiveNames names, LinkMode mode, Shell shell) {
+  VethPairs(
+      Fabric fabric,
+      Part part,
+      LiveNames names,
+      LinkMode mode,
+      List<String> directLinks,
+      Shell shell) {
     this.fabric = fabric;
     this.part = part;
     this.plugs = new LinkPorts(fabric);
     this.names = names;
     this.mode = mode;
+    this.directLinks = directLinks;
     this.shell = shell;
   }
 
@@ -113,8 +121,9 @@ final class VethPairs {
     return wires;
   }
 
-  private boolean isRelayed(Link link) {
-    return mode == LinkMode.EMULATED && part.emulates(link);
+  /** True if the link passes this machine's link process. */
+  boolean isRelayed(Link link) {
+    return mode == LinkMode.EMULATED && part.emulates(link) && !directLinks.contains(link.name());
   }
 
   /** True if one of its ends is on another machine, or outside the fabric. */

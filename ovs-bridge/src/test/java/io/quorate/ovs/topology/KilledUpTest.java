@@ -44,6 +44,7 @@ final class KilledUpTest {
           Scratch.fabric(FABRIC),
           Scratch.file(FABRIC),
           options,
+          List.of(),
           step -> {
             if (step.equals(arguments[1])) {
               Runtime.getRuntime().halt(9);

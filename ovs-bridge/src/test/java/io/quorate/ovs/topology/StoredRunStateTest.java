@@ -17,6 +17,7 @@ final class StoredRunStateTest {
             Path.of(Objects.requireNonNull(getClass().getResource("/state-format-2")).toURI()));
 
     assertThat(state.links()).isEqualTo(LinkMode.ON_DEMAND);
+    assertThat(state.directLinks()).isEmpty();
     assertThat(state.ready()).isTrue();
     assertThat(state.namespaces()).hasSize(7).contains("q-redis-links");
     assertThat(state.interfaces()).hasSize(28).contains("q-redis-h3/eth0");

@@ -37,6 +37,7 @@ public record IgnoredSettings(
 
   private static final List<String> OF_WRITES =
       List.of("puts", "appends", "cas", "deletes", "bytes");
+  private static final int LINKS_LISTED = 3;
   private static final long COUNTERS_NS_DEFAULT = 10_000_000_000L;
 
   /** Has the defaults of all keys. */
@@ -75,10 +76,17 @@ public record IgnoredSettings(
 
   /** The line {@code ignored}. The JSON's list is there even if it is empty. */
   public Line line() {
+    return line(List.of());
+  }
+
+  /** The same for a live fabric that has not emulated the short links with these names. */
+  public Line line(List<String> shortLinks) {
     Set<String> all = new LinkedHashSet<>();
     List<String> texts = new ArrayList<>();
     for (Row row :
-        Stream.of(ofFile(), ofGroups(), ofWorkload(), ofOptions()).flatMap(List::stream).toList()) {
+        Stream.of(List.of(ofShort(shortLinks)), ofFile(), ofGroups(), ofWorkload(), ofOptions())
+            .flatMap(List::stream)
+            .toList()) {
       List<String> names = row.names.stream().filter(name -> row.applies && all.add(name)).toList();
       if (!names.isEmpty()) {
         texts.add(String.join(", ", names) + ": " + row.why);
@@ -88,13 +96,29 @@ public record IgnoredSettings(
         .with("ignored", List.copyOf(all));
   }
 
+  /** The latency is named even if it is the default, since a simulated run has it. */
+  private Row ofShort(List<String> names) {
+    List<Link> links = fabric.links().stream().filter(e -> names.contains(e.name())).toList();
+    List<String> keys = changedOn(links, List.of("latency"));
+    String listed = String.join(", ", names.subList(0, Math.min(names.size(), LINKS_LISTED)));
+    String more =
+        names.size() > LINKS_LISTED ? " and " + (names.size() - LINKS_LISTED) + " more" : "";
+    return new Row(
+        true,
+        "links of at most 50us are direct without `--links emulated` (" + listed + more + ")",
+        keys);
+  }
+
   private List<Row> ofFile() {
     boolean hasCosts = !fabric.costs().equals(Costs.NONE);
     List<String> controller =
         named("controller.latency", !fabric.controllerLatency().equals(USUAL.controllerLatency()));
     Sampling sampling = fabric.sampling();
     return List.of(
-        new Row(has(Circumstance.DIRECT_LINKS), "the links are direct", changedOnLinks()),
+        new Row(
+            has(Circumstance.DIRECT_LINKS),
+            "the links are direct",
+            changedOn(fabric.links(), List.of())),
         new Row(
             isLive(),
             "a live fabric takes the time that it really needs",
@@ -209,11 +233,12 @@ public record IgnoredSettings(
     return circumstances.contains(circumstance);
   }
 
-  private List<String> changedOnLinks() {
+  /** The keys that these links have changed, and those that are {@code always} named. */
+  private List<String> changedOn(List<Link> links, List<String> always) {
     Set<Link> ofSwitches = new LinkedHashSet<>(fabric.switchLinks());
-    return fabric.links().stream()
+    return links.stream()
         .flatMap(link ->
-            link.changedKeys(!ofSwitches.contains(link)).stream()
+            concat(always, link.changedKeys(!ofSwitches.contains(link))).stream()
                 .map(key -> (ofSwitches.contains(link) ? "links." : "hosts.") + key))
         .distinct()
         .toList();
