@@ -4,14 +4,14 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.report.Line;
 import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.operations.OperationFailure;
+import io.quorate.operations.plan.ReplayPatience;
+import io.quorate.operations.plan.ReplayPatience.Situation;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.Wait;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -21,7 +21,6 @@ import java.util.stream.IntStream;
  * even if the replay fails, because the operator's repair commands need a running fabric.
  */
 public final class ReplayWait {
-  private static final long STALL_NS = 60_000_000_000L;
   private static final long REPORT_NS = 10_000_000_000L;
   private static final long PAUSE_MS = 200;
 
@@ -36,13 +35,15 @@ public final class ReplayWait {
       HostOptions options,
       BooleanSupplier isUp,
       Consumer<String> logger) {
-    boolean areAllBack = awaitHosts(processes, options.start().timeout(), isUp, logger);
-    List<PacketLogs> services = PacketLogs.ofAllServices(processes);
-    services.forEach(each -> each.lostMembers().forEach(line -> logger.accept("warning: " + line)));
-    List<Fabric> fabrics = processes.fabric().perService();
-    if (!IntStream.range(0, services.size())
-        .allMatch(
-            at -> services.get(at).hasLeader() && services.get(at).canAnswer(fabrics.get(at)))) {
+    Look last = awaitHosts(processes, options.start().timeout(), isUp, logger);
+    last.obstacles().forEach(each -> logger.accept("warning: " + each));
+    boolean areAllBack = last.isLed() && last.waiting().isEmpty();
+    if (!last.isLed() || (!areAllBack && last.obstacles().isEmpty())) {
+      logger.accept("warning: the fabric still lacks a leader, or a host is not in step");
+      processes.describe().forEach(logger);
+    }
+    last.lostMembers().forEach(line -> logger.accept("warning: " + line));
+    if (!last.canAnswer()) {
       throw new OperationFailure(
           "too few hosts can answer; the fabric stays up with all its files, and `quorate live status` names the cause"
               + (options.ownFiles().holdData()
@@ -50,74 +51,92 @@ public final class ReplayWait {
                   : "")
               + " (docs/run/operate.md#when-no-host-comes-back)");
     }
-    return areAllBack && services.stream().allMatch(each -> each.lostMembers().isEmpty());
+    return areAllBack && last.lostMembers().isEmpty();
   }
 
-  /**
-   * True if all members follow a leader. After a while it suffices that each service has a leader,
-   * because a member that is down or has lost its log would never follow.
-   */
-  private static boolean isLed(
-      SwitchProcesses processes, List<PacketLogs> services, long waitedNs) {
-    return processes.isLed()
-        || (waitedNs > REPORT_NS && services.stream().allMatch(PacketLogs::hasLeader));
-  }
-
-  /** Returns true if all replays have finished, and otherwise says what is wrong. */
-  private static boolean awaitHosts(
+  /** Returns the look that has ended the wait. */
+  private static Look awaitHosts(
       SwitchProcesses processes,
       Duration startTimeout,
       BooleanSupplier isUp,
       Consumer<String> logger) {
-    Map<String, Long> furthest = new HashMap<>();
-    long advancedNs = System.nanoTime();
-    long reportedNs = advancedNs;
-    long begunNs = advancedNs;
-    long patienceNs = Math.max(STALL_NS, startTimeout.toNanos());
-    for (; System.nanoTime() - advancedNs < patienceNs; Wait.sleep(PAUSE_MS)) {
-      if (!isUp.getAsBoolean()) {
-        throw new OperationFailure(
-            "the fabric was stopped during its replay; run the same command again");
+    long begunNs = System.nanoTime();
+    long reportedNs = begunNs;
+    ReplayPatience patience = new ReplayPatience(startTimeout.toNanos(), begunNs);
+    while (isUp.getAsBoolean()) {
+      Look look = Look.at(processes, System.nanoTime() - begunNs);
+      long nowNs = System.nanoTime();
+      look.waiting().forEach(each -> patience.hasRead(each.name(), each.packets(), nowNs));
+      if (patience.isOver(look.situation(), nowNs)) {
+        return look;
       }
-      List<PacketLogs> services = PacketLogs.ofAllServices(processes);
-      boolean isLed = isLed(processes, services, System.nanoTime() - begunNs);
-      List<String> obstacles =
-          services.stream().flatMap(each -> each.obstacles().stream()).toList();
-      List<HostStatus> waiting =
-          services.stream()
-              .flatMap(PacketLogs::hostsOfSoundMembers)
-              .filter(each ->
-                  each.state() != HostStatus.State.IN_STEP
-                      && each.state() != HostStatus.State.NOT_SERVED)
-              .toList();
-      boolean isOver =
-          waiting.stream().allMatch(each -> each.state() == HostStatus.State.KEPT_OUT)
-              && services.stream().noneMatch(PacketLogs::isRestarting);
-      if (isLed && (isOver || !obstacles.isEmpty())) {
-        obstacles.forEach(each -> logger.accept("warning: " + each));
-        if (waiting.isEmpty() || !obstacles.isEmpty()) {
-          return waiting.isEmpty();
-        }
-        break;
+      if (patience.advancedNs() - reportedNs > REPORT_NS) {
+        reportedNs = patience.advancedNs();
+        long behind = look.waiting().stream().mapToLong(HostStatus::behind).max().orElse(0);
+        logger.accept("replaying: " + Line.counted(behind, "step") + " left");
       }
-      for (HostStatus each : waiting) {
-        if (each.packets() > furthest.getOrDefault(each.name(), 0L)) {
-          furthest.put(each.name(), each.packets());
-          patienceNs = STALL_NS;
-          advancedNs = System.nanoTime();
-        }
-      }
-      if (advancedNs - reportedNs > REPORT_NS) {
-        reportedNs = advancedNs;
-        logger.accept(
-            "replaying: "
-                + Line.counted(
-                    waiting.stream().mapToLong(HostStatus::behind).max().orElse(0), "step")
-                + " left");
+      if (look.situation() != Situation.ANSWERING) {
+        Wait.sleep(PAUSE_MS);
       }
     }
-    logger.accept("warning: the fabric still lacks a leader, or a host is not in step");
-    processes.describe().forEach(logger);
-    return false;
+    throw new OperationFailure(
+        "the fabric was stopped during its replay; run the same command again");
+  }
+
+  /**
+   * What the members report at one moment.
+   *
+   * @param isLed all members follow a leader. After a while it suffices that each service has a
+   *     leader, because a member that is down or has lost its log would never follow.
+   */
+  private record Look(List<PacketLogs> services, boolean isLed, boolean canAnswer) {
+
+    static Look at(SwitchProcesses processes, long waitedNs) {
+      List<PacketLogs> services = PacketLogs.ofAllServices(processes);
+      List<Fabric> fabrics = processes.fabric().perService();
+      boolean haveLeaders = services.stream().allMatch(PacketLogs::hasLeader);
+      return new Look(
+          services,
+          processes.isLed() || (waitedNs > REPORT_NS && haveLeaders),
+          haveLeaders
+              && IntStream.range(0, services.size())
+                  .allMatch(at -> services.get(at).canAnswer(fabrics.get(at))));
+    }
+
+    List<HostStatus> waiting() {
+      return services.stream()
+          .flatMap(PacketLogs::hostsOfSoundMembers)
+          .filter(each ->
+              each.state() != HostStatus.State.IN_STEP
+                  && each.state() != HostStatus.State.NOT_SERVED)
+          .toList();
+    }
+
+    List<String> obstacles() {
+      return services.stream().flatMap(each -> each.obstacles().stream()).toList();
+    }
+
+    List<String> lostMembers() {
+      return services.stream().flatMap(each -> each.lostMembers().stream()).toList();
+    }
+
+    boolean isRestarting() {
+      return services.stream().anyMatch(PacketLogs::isRestarting);
+    }
+
+    Situation situation() {
+      if (isLed && !obstacles().isEmpty()) {
+        return Situation.BLOCKED;
+      }
+      if (!isLed
+          || isRestarting()
+          || waiting().stream().anyMatch(each -> each.state() != HostStatus.State.KEPT_OUT)) {
+        return Situation.REPLAYING;
+      }
+      if (canAnswer) {
+        return Situation.ANSWERING;
+      }
+      return waiting().isEmpty() && lostMembers().isEmpty() ? Situation.SHORT : Situation.BLOCKED;
+    }
   }
 }
