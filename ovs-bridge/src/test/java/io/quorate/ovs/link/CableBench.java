@@ -48,7 +48,7 @@ final class CableBench implements AutoCloseable {
   private final RawPort a;
   private final RawPort b;
   private long sent;
-  private long nowNs;
+  private long nowNs = TimeUnit.SECONDS.toNanos(1);
   private volatile boolean realTime;
 
   CableBench(Latency latency) {

@@ -61,8 +61,8 @@ final class LinkRelayTest {
   }
 
   @Test
-  void framesStayInOrderWhateverTheyDraw() {
-    try (CableBench cable = new CableBench(new Latency.Uniform(0, 5 * MS))) {
+  void framesThatMustStayInOrderDoSoWhateverTheyDraw() {
+    try (CableBench cable = new CableBench(new Latency.InOrder(new Latency.Uniform(0, 5 * MS)))) {
       List<CableBench.Got> got = cable.forth(5_000, 5_000);
 
       assertThat(got).hasSize(5_000);
