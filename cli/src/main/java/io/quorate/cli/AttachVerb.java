@@ -136,10 +136,11 @@ final class AttachVerb implements Callable<Integer>, Checkable {
 
   @Option(
       names = "--fast-path",
+      negatable = true,
       description =
-          "Let an XDP program on each replica's own port send its proposals and votes."
-              + " Default: the replica's process sends them.")
-  private boolean fastPath;
+          "Let a BPF program order the requests and choose the replies. Default: where the kernel"
+              + " allows it.")
+  private @Nullable Boolean fastPath;
 
   @Option(
       names = "--link-delay",
@@ -234,9 +235,9 @@ final class AttachVerb implements Callable<Integer>, Checkable {
           "write " + Units.time(ELECTION_NS_MIN) + " to " + Units.time(ELECTION_NS_MAX));
     }
     int colon = service == null ? -1 : colonOf(service);
-    String obstacle = cache || fastPath ? DatapathKind.XDP.obstacle() : "";
+    String obstacle = cache ? DatapathKind.XDP.obstacle() : "";
     if (!obstacle.isEmpty()) {
-      throw BadFile.whole(cache ? "--cache" : "--fast-path", obstacle, "leave it out");
+      throw BadFile.whole("--cache", obstacle, "leave it out");
     }
     AttachedSettings settings = new AttachedSettings(changes);
     return new AttachOptions(
@@ -306,7 +307,7 @@ final class AttachVerb implements Callable<Integer>, Checkable {
       Function<FaultSchedule, AttachPlan> plan) {
     LaunchOptions processes =
         new LaunchOptions(rawPort.kind(), run.seed(), true)
-            .withFastPath(fastPath)
+            .withFastPath(!Boolean.FALSE.equals(fastPath))
             .withHosts(run.completed(serviceHosts.read(ownServers)));
     if (processes.hosts().hasStreams()) {
       KernelSupport.require();

@@ -86,7 +86,7 @@ final class LiveBuildOptions {
 
   @Option(
       names = "--no-fast-path",
-      description = "Do not let the kernel send the proposals and votes of volatile members.")
+      description = "Do not let a BPF program order the requests and choose the replies.")
   private boolean noFastPath;
 
   @Option(

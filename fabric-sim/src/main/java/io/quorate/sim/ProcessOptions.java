@@ -8,21 +8,34 @@ import io.quorate.base.random.SeededRandom;
  *
  * @param sharesFrames whether messages that leave in one turn may share a frame
  * @param hasKey whether messages are authenticated, which rules out the fast path
- * @param someLackProgram whether about half of the switches cannot load the fast path's program
+ * @param kernels which switches have the fast path
  */
-public record ProcessOptions(boolean sharesFrames, boolean hasKey, boolean someLackProgram) {
+public record ProcessOptions(boolean sharesFrames, boolean hasKey, Kernels kernels) {
 
-  /** A frame for each message, no key, and the fast path wherever it is possible. */
-  public static final ProcessOptions PLAIN = new ProcessOptions(false, false, false);
+  /** Which switches can load the fast path's program. */
+  public enum Kernels {
+    NONE,
+    ABOUT_HALF,
+    ALL
+  }
+
+  /** A frame for each message, and no key. No fast path either, which would only take longer. */
+  public static final ProcessOptions PLAIN = new ProcessOptions(false, false, Kernels.NONE);
 
   /** Any eight seeds in a row have all useful combinations. The default seed, 1, is plain. */
   public static ProcessOptions of(long seed) {
     int place = Math.floorMod(seed, 8);
-    return new ProcessOptions(place % 2 == 0, place >= 6, place == 3 || place == 4);
+    Kernels kernels =
+        switch (place) {
+          case 2, 5 -> Kernels.ALL;
+          case 3, 4 -> Kernels.ABOUT_HALF;
+          default -> Kernels.NONE;
+        };
+    return new ProcessOptions(place % 2 == 0, place >= 6, kernels);
   }
 
   /** {@code own} is the generator of one switch. */
   boolean mayLoadProgram(SeededRandom own) {
-    return !hasKey && !(someLackProgram && own.nextBoolean());
+    return kernels == Kernels.ALL || (kernels == Kernels.ABOUT_HALF && own.nextBoolean());
   }
 }

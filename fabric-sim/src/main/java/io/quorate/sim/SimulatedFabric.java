@@ -10,6 +10,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
+import io.quorate.fabric.fastpath.FastPathCounts;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
@@ -230,7 +231,6 @@ public final class SimulatedFabric {
         watcher,
         options.mayLoadProgram(random.split("switch/" + name + "/kernel")),
         new SimulatedFastPath.Disturbance(
-            this::isDisturbed,
             () -> races != null && races.getAsBoolean(),
             random.split("switch/" + name + "/fast/" + serviceIndex)));
   }
@@ -330,6 +330,14 @@ public final class SimulatedFabric {
   /** Turns on the delays that no file names. While the condition holds, fast paths race too. */
   public void disturb(BooleanSupplier condition) {
     races = condition;
+  }
+
+  /** The sum over all switches and services. */
+  public FastPathCounts fastPathCounts() {
+    return switches.values().stream()
+        .flatMap(each -> each.instances().stream())
+        .map(SimulatedInstance::fastPathCounts)
+        .reduce(FastPathCounts.NONE, FastPathCounts::plus);
   }
 
   boolean isDisturbed() {

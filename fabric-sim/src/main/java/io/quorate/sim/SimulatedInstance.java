@@ -2,6 +2,9 @@ package io.quorate.sim;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.fastpath.FastPathCounts;
+import io.quorate.fabric.fastpath.JournalEntry.Fate;
+import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.ProgramCounters;
@@ -9,6 +12,7 @@ import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.hosts.LogStatus;
 import io.quorate.hosts.driver.HostEvent;
+import io.quorate.hosts.driver.HostSetup;
 import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.paxos.Ballot;
@@ -20,6 +24,7 @@ import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import io.quorate.spi.Traceable;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -69,6 +74,8 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   /** Null unless a program runs ahead of the replica. */
   private @Nullable SimulatedFastPath fastPath;
 
+  private @Nullable ByteBuffer programMemory;
+  private FastPathCounts earlierCounts = FastPathCounts.NONE;
   private int leader;
   private int round;
   private boolean leaderPending;
@@ -240,22 +247,57 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     return fastPath;
   }
 
-  /** Of the member's present start. */
-  public SwitchInstance.FastPathCounts fastPathCounts() {
-    return logic.fastPathCounts();
+  /** Of all starts of the switch's process. */
+  public FastPathCounts fastPathCounts() {
+    return earlierCounts.plus(logic.fastPathCounts());
   }
 
-  /** The program ends with its process. */
-  void unloadFastPath() {
+  /** The program ends with its process, and its memory stays. */
+  void stop() {
+    if (fastPath != null) {
+      fastPath.finishRun();
+      earlierCounts = fastPathCounts();
+    }
     fastPath = null;
+    logic.stop();
   }
 
-  void loadFastPath() {
-    Fabric fabric = assignment.setup().directory().fabric();
+  void boot() {
+    loadFastPath();
+    logic.boot();
+  }
+
+  private void loadFastPath() {
+    SwitchInstance.Setup setup = assignment.setup();
+    Fabric fabric = setup.directory().fabric();
+    HostSetup hosts = setup.hosts();
+    boolean isDeterministic = hosts != null && hosts.deterministic() != null;
     if (assignment.mayLoadProgram()
-        && replica() != null
-        && SwitchInstance.fastPathObstacle(fabric).isEmpty()) {
-      fastPath = new SimulatedFastPath(this, process, watcher, assignment.disturbance());
+        && setup.protocol() == null
+        && SwitchInstance.mayUseFastPath(fabric, name(), isDeterministic)
+        && SwitchInstance.fastPathObstacle(fabric, isDeterministic).isEmpty()) {
+      ByteBuffer memory = programMemory == null ? SimulatedFastPath.newMemory() : programMemory;
+      programMemory = memory;
+      ToLongFunction<Host> sockets =
+          host -> hosts == null ? 0 : ((SimulatedKeeper) hosts.keeper()).socketOf(host);
+      fastPath = new SimulatedFastPath(this, process, assignment, memory, sockets);
+      process.runBehind(serviceIndex(), fastPath);
+    }
+  }
+
+  /** A frame for this program meets the fast path first, if there is one. */
+  boolean passesFastPath(int program) {
+    // The rest of a user's flow cannot wait for the process.
+    return fastPath != null
+        && (program != Programs.INGRESS
+            || assignment.setup().directory().fabric().flows().isEmpty());
+  }
+
+  /** In a fabric on disks, a switch crashes with its machine. */
+  void cutPower() {
+    if (machine != null) {
+      machine.cutPower(true);
+      programMemory = null;
     }
   }
 
@@ -363,6 +405,10 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     return at.handOut(to, frame);
   }
 
+  boolean writeTo(Host to, byte[] frame) {
+    return at.writeTo(to, frame);
+  }
+
   @Override
   public long nowNs() {
     return simulator.nowNs();
@@ -380,7 +426,9 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void submitted(Value value) {
-    watcher.submitted(this, value);
+    if (logic.repeating() != Fate.STAMPED) {
+      watcher.submitted(this, value);
+    }
   }
 
   @Override
@@ -467,6 +515,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
         message instanceof Message.Client
             || message instanceof Message.Accept
             || message instanceof Message.Learn;
-    return !isForeign && !(isRoutine && logic.isRepeating());
+    Fate fate = logic.repeating();
+    return !isForeign && !(isRoutine && (fate == Fate.PROPOSED || fate == Fate.VOTED));
   }
 }

@@ -222,6 +222,17 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
   }
 
   @Override
+  public boolean isOneProcess(Host host, long socket) {
+    return !habits.contains(ServerHabit.NO_QUICK_CHECK);
+  }
+
+  /** What the host's kernel calls the socket of its present server. */
+  long socketOf(Host host) {
+    ServedPort server = servers.apply(host);
+    return server == null ? 0 : server.socket();
+  }
+
+  @Override
   public boolean canRestart() {
     return !habits.contains(ServerHabit.OWN);
   }

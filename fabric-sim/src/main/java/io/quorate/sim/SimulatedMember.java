@@ -87,12 +87,7 @@ final class SimulatedMember implements DiskOwner {
   /** Starts for the first time. */
   void boot(long firstTickNs) {
     logic.clock().start(firstTickNs - instance.tickNs());
-    start();
-  }
-
-  private void start() {
-    instance.loadFastPath();
-    logic.boot();
+    instance.boot();
   }
 
   /** Restarts with what the disk holds or, in a volatile group, with nothing. */
@@ -118,7 +113,7 @@ final class SimulatedMember implements DiskOwner {
       exchanged = false;
       watcher.diskExchanged(instance, found);
     }
-    start();
+    instance.boot();
   }
 
   /** The count of starts goes with the disk, which is the harder case for the protocol. */
@@ -148,8 +143,7 @@ final class SimulatedMember implements DiskOwner {
   private void stop() {
     stopped = true;
     heldSync = null;
-    instance.unloadFastPath();
-    logic.stop();
+    instance.stop();
   }
 
   /**

@@ -104,11 +104,20 @@ final class SimulatedProcess implements SwitchTurn.Driver {
 
   private Verdict take(SimulatedInstance instance, int program, Frame frame) {
     SimulatedFastPath fastPath = instance.fastPath();
-    if (fastPath == null || program > Programs.ON_CONTROL) {
+    if (fastPath == null || !instance.passesFastPath(program)) {
       return read(program, frame);
     }
-    fastPath.receive(program, frame);
+    fastPath.receive(program, frame.bytes());
     return Verdict.STOP;
+  }
+
+  /** A frame that goes on after it has waited in the journal enters the tables anew. */
+  void runBehind(int serviceIndex, SimulatedFastPath fastPath) {
+    turn.runBehind(
+        serviceIndex,
+        fastPath,
+        (program, frame) -> turn.receive(program, program, frame, this::inject));
+    wakeAt(simulator.nowNs());
   }
 
   /** The process reads a frame, whose program's number serves as its tag. */

@@ -139,6 +139,8 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
       SimulatedMember member = instance.member();
       if (member != null) {
         member.boot(firstNs);
+      } else {
+        instance.boot();
       }
     }
     wake();
@@ -288,6 +290,16 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
         && pipeline.process(frame, FlowPlan.PAXOS_PORT, simulator.nowNs()) > 0;
   }
 
+  /** The fast path writes to a host's port, past the tables. False if the frame is lost there. */
+  boolean writeTo(Host to, byte[] frame) {
+    Lane lane = hostLanes.get(to.name());
+    boolean isOpen = lane != null && !planeDown && lane.carrier() && lane.hasRoom();
+    if (isOpen) {
+      lane.send(frame);
+    }
+    return isOpen;
+  }
+
   @Override
   public void carrierChanged(int port, boolean up) {
     if (tunnel(port) == null) {
@@ -323,7 +335,8 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     waiting.clear();
     cables.forEach(Cable::takeDown);
     stopMembers(SimulatedMember::crash);
-    machines().forEach(each -> each.cutPower(true));
+    instances.stream().filter(each -> each.member() == null).forEach(SimulatedInstance::stop);
+    instances.forEach(SimulatedInstance::cutPower);
     instances.forEach(instance -> instance.conditionChanged("crashed"));
   }
 
@@ -334,7 +347,12 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     instances.forEach(instance -> instance.conditionChanged("restarted"));
     control.restarted(this);
     machines().forEach(each -> each.cutPower(false));
-    instances.stream().filter(each -> each.member() == null).forEach(SimulatedInstance::forget);
+    for (SimulatedInstance instance : instances) {
+      if (instance.member() == null) {
+        instance.forget();
+        instance.boot();
+      }
+    }
     restartMembers();
   }
 

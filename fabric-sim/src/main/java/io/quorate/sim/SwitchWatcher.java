@@ -40,6 +40,9 @@ public interface SwitchWatcher {
   /** The replica of a switch delivered a slot. */
   void delivered(SimulatedInstance at, Effect.Deliver delivery);
 
+  /** The fast path has given hosts a packet, which its replica has yet to deliver. */
+  default void deliveredAhead(SimulatedInstance at, Effect.Deliver delivery) {}
+
   /** The replica of a switch went on at a later slot, with a snapshot of another's state. */
   void installed(SimulatedInstance at, Effect.Installed installed);
 

@@ -369,9 +369,9 @@ public final class Replica {
     return parts;
   }
 
-  /** True if work is waiting that any step may take up. */
-  boolean mayWait() {
-    return router.mayWait();
+  /** The steps, for {@link Routine}. */
+  EventRouter router() {
+    return router;
   }
 
   /** The internal state, for {@link Rebuild}. */

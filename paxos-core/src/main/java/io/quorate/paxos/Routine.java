@@ -5,6 +5,7 @@ import io.quorate.paxos.consensus.Member;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.replica.Components;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,25 +19,35 @@ public final class Routine {
 
   private static final Value ANY = Value.of(0, 0, new byte[0]);
 
+  /** Another member; its incarnation is 0 if it casts no votes. */
+  public record Peer(int node, int incarnation) {}
+
   /**
-   * If the replica's next events are messages like {@code expected}, one for each slot in order, it
-   * sends {@code answer} for that slot to the receivers. A leader's answer has the request's value,
-   * which must have its session's {@link #nextSequence}. Any other event ends these terms.
+   * What stays the same from slot to slot.
    *
-   * @param sendsMore true if the replica has to send its answer to further members
+   * @param accept the leader's proposal, but for its slot and value
+   * @param learn this member's vote, but for its slot. Other votes differ only in their senders
+   * @param tellsAll true if a follower's vote goes to all peers, and not only to the leader
    */
-  public record Terms(
-      Envelope expected,
-      Envelope answer,
-      List<Integer> receivers,
-      boolean sendsMore,
-      long fromSlot,
-      long endSlot) {
+  public record Round(
+      Envelope accept, Envelope learn, List<Peer> peers, int quorum, boolean tellsAll) {
 
     public boolean leads() {
-      return expected.message() instanceof Message.Client;
+      return accept.sender() == learn.sender();
+    }
+
+    /** True if some peers need the votes, and cast none. */
+    public boolean hasNonVoters() {
+      return peers.stream().anyMatch(each -> each.incarnation() == 0);
     }
   }
+
+  /**
+   * For the open slots below the end, the replica counts the round's votes, and a follower votes
+   * for its proposals. A leader {@linkplain #propose proposes} from {@code proposesIn} on. Any
+   * other event ends these terms.
+   */
+  public record Terms(Round round, long proposesIn, long endSlot) {}
 
   private final Replica replica;
   private final Components parts;
@@ -53,59 +64,86 @@ public final class Routine {
    * while other work waits: a recovery, a snapshot, a read, a change or a hand-over.
    */
   public @Nullable Terms terms() {
-    if (member.records().areKept() || replica.mayWait()) {
-      return null;
-    }
-    Leader leader = parts.leadership.leader();
-    return leader == null ? ofFollower() : ofLeader(leader);
-  }
-
-  /** Only a lone request is routine: those that overlap are cheaper in shared frames. */
-  private @Nullable Terms ofLeader(Leader leader) {
-    long slot = leader.nextSlot();
-    boolean proposesAtOnce =
-        slot == replica.nextSlot()
-            && leader.pendingRequests().size() == 0
-            && !leader.isPaused()
-            && !replica.audience().isEmpty()
-            && parts.transition.isOver(leader)
-            && parts.transition.mayGiveOut(leader)
-            && member.leanVotes().areAgreed(leader.followers());
-    return proposesAtOnce
-        ? new Terms(
-            new Envelope(replica.config().group(), 0, 0, new Message.Client(ANY)),
-            replica.envelope(new Message.Accept(leader.ballot(), slot, ANY, true)),
-            replica.audience(),
-            false,
-            slot,
-            Math.min(slot + 1, member.window().end()))
-        : null;
-  }
-
-  /** A change that is chosen meanwhile governs no slot of the present window. */
-  private @Nullable Terms ofFollower() {
     Ballot ballot = replica.promised();
-    int leader = ballot.node();
-    int incarnation = replica.incarnations().of(leader);
-    long slot = Math.max(replica.votedBelow(), replica.nextSlot());
     Configuration group = replica.newestConfiguration();
-    boolean votesAtOnce =
-        replica.trusted() == leader
-            && member.configurations().newest().fromSlot() <= slot
-            && group.isAcceptor(leader)
+    Leader leader = parts.leadership.leader();
+    // A change that is chosen meanwhile governs no slot of the present window.
+    boolean isRoutine =
+        !member.records().areKept()
+            && !replica.router().mayWait()
+            && replica.trusted() == ballot.node()
+            && member.configurations().newest().fromSlot() <= replica.nextSlot()
+            && group.isAcceptor(ballot.node())
             && group.isAcceptor(replica.config().self())
-            && parts.rules.agrees(member.members().indexOf(leader), incarnation);
-    Message proposal = new Message.Accept(ballot, slot, ANY, true);
-    return votesAtOnce
+            && group.quorums().phase2() > 1
+            && !member.learner().hasCountedAbove(ballot)
+            && (leader == null ? votesAtOnce(ballot.node()) : proposesAtOnce(leader));
+    return isRoutine
         ? new Terms(
-            new Envelope(
-                replica.config().group(), replica.clusterId(), leader, incarnation, proposal),
-            replica.envelope(new Message.Learn(ballot, slot, member.incarnations().get())),
-            List.of(leader),
-            !member.leanVotes().goesToLeaderAlone(slot),
-            slot,
-            member.window().end())
+            round(ballot, group), leader == null ? 0 : leader.nextSlot(), member.window().end())
         : null;
+  }
+
+  private boolean votesAtOnce(int leader) {
+    return leader != replica.config().self()
+        && replica.audience().contains(leader)
+        && parts.rules.agrees(member.members().indexOf(leader), replica.incarnations().of(leader));
+  }
+
+  /** No delivery of an open slot may end the ballot, or change the group. */
+  private boolean proposesAtOnce(Leader leader) {
+    for (long slot = replica.nextSlot(); slot < leader.nextSlot(); slot++) {
+      Value proposed = member.acceptor().votedValue(slot);
+      Value chosen = replica.chosen(slot);
+      if (proposed == null || proposed.isChange() || (chosen != null && !chosen.equals(proposed))) {
+        return false;
+      }
+    }
+    return member.learner().end() <= leader.nextSlot()
+        && !leader.isPaused()
+        && parts.transition.isOver(leader)
+        && parts.transition.mayGiveOut(leader)
+        && member.leanVotes().areAgreed(leader.followers());
+  }
+
+  private Round round(Ballot ballot, Configuration group) {
+    Incarnations known = replica.incarnations();
+    List<Peer> peers = new ArrayList<>();
+    for (int node : replica.audience()) {
+      peers.add(new Peer(node, group.isAcceptor(node) ? known.of(node) : 0));
+    }
+    int leader = ballot.node();
+    return new Round(
+        new Envelope(
+            replica.config().group(),
+            replica.clusterId(),
+            leader,
+            replica.isLeader() ? replica.incarnation() : known.of(leader),
+            new Message.Accept(ballot, 0, ANY, true)),
+        replica.envelope(new Message.Learn(ballot, 0, member.incarnations().get())),
+        peers,
+        group.quorums().phase2(),
+        member.leanVotes().followersNeedEachOther(replica.nextSlot()));
+  }
+
+  /** True if a leader has requests that wait for a batch, but could otherwise give terms. */
+  public boolean hasWaitingRequests() {
+    Leader leader = parts.leadership.leader();
+    return leader != null && replica.router().hasQueued() && proposesAtOnce(leader);
+  }
+
+  /** True if a leader has more than one request at a time. */
+  public boolean isCrowded() {
+    Leader leader = parts.leadership.leader();
+    return leader != null && leader.pendingRequests().size() > 1;
+  }
+
+  /**
+   * A step in which a leader proposes the requests that wait, and then a value, if there is one.
+   * The value gets a slot even if it had one before.
+   */
+  public static void propose(Replica replica, @Nullable Value value, Effects out) {
+    replica.router().proposeAtOnce(value, out.sink());
   }
 
   /** A new sequence, until a value of the session is delivered or any session is evicted. */
@@ -116,13 +154,5 @@ public final class Routine {
   /** The sessions that were evicted since the start or the last snapshot. */
   public long evictions() {
     return parts.appliedState.evictions();
-  }
-
-  /** True for a vote that comes after the decision and tells of no restart. It ends no terms. */
-  public boolean isSpareVote(Envelope envelope) {
-    return envelope.message() instanceof Message.Learn vote
-        && vote.slot() < replica.nextSlot()
-        && vote.known().equals(replica.incarnations())
-        && envelope.incarnation() == vote.known().of(envelope.sender());
   }
 }

@@ -93,14 +93,14 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients, boolean use
         (double) seen.cpuNs() / seen.ns());
   }
 
-  /** The part of the proposals and votes that the kernel sends during one interval. */
+  /** The part of the requests that the kernel orders during one interval. */
   double kernelShare(Clients load) {
     begin(load);
     FastPathStatus before = testbed.fastPath();
     Wait.sleep(MEASURE_MS);
     FastPathStatus after = testbed.fastPath();
     pause();
-    return (double) (after.byKernel() - before.byKernel()) / (after.messages() - before.messages());
+    return (double) (after.ordered() - before.ordered()) / (after.requests() - before.requests());
   }
 
   private void begin(Clients load) {

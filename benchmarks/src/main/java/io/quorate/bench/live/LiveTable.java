@@ -258,7 +258,7 @@ public final class LiveTable {
         contenders.inSwitches(Setup.VOLATILE));
     for (Clients clients : List.of(Clients.ONE, Clients.MANY)) {
       others.add(
-          "the kernel's share of proposals and votes with " + clients,
+          "the share of the requests that the kernel orders with " + clients,
           contenders.inSwitches(Setup.VOLATILE).kernelShare(clients));
     }
   }

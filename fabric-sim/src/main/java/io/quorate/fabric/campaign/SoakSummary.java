@@ -102,6 +102,11 @@ public final class SoakSummary {
                 Label.SERVICE_HOSTS,
                 "{hosts-back} came back; kept out: {healthy-hosts-kept-out} healthy, {hosts-kept-out} with faulty servers")
             .when(soak.total(Figure.HOST_PACKETS) > 0),
+        line(
+                soak::total,
+                Label.FAST_PATH,
+                "{kernel-ordered} requests ordered, {kernel-answered} answered")
+            .when(soak.total(Figure.KERNEL_ORDERED) + soak.total(Figure.KERNEL_ANSWERED) > 0),
         line(soak::total, Label.ELECTIONS, "{elections} won"),
         FigureLines.disks(soak::total).when(soak.total(Figure.SYNCS) > 0));
   }

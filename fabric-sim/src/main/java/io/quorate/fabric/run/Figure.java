@@ -148,6 +148,10 @@ public enum Figure {
   HOSTS_BACK("times that a service host came back in step"),
   HOSTS_SAVED("states of service hosts saved"),
 
+  /** These two are counted only where a switch has the fast path. */
+  KERNEL_ORDERED("requests that the fast path has proposed"),
+  KERNEL_ANSWERED("replies that the fast path has passed to clients"),
+
   /** The figures from here to {@link #CUTS} are counted only where clients use TCP. */
   CONNECTIONS("connections begun"),
   CONNECTIONS_BROKEN("connections of the workload that broke"),

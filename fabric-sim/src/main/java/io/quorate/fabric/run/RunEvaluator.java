@@ -6,6 +6,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.client.ClientCounts;
+import io.quorate.fabric.fastpath.FastPathCounts;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.verdict.JudgedHistory;
@@ -166,6 +167,7 @@ final class RunEvaluator {
     figures.put(Figure.BATCHED, context.counted(each -> each.tally().batched()));
     figures.put(Figure.FULL_BATCHES, counted(Counters::fullBatches));
     context.serviceRuns.forEach(each -> new HostFigures(figures).add(each.hosts, context.habits()));
+    addFastPath(figures);
     RealServerRuns.addFigures(context, verdicts, figures);
     figures.put(Figure.EVENTS, context.simulator.eventCount());
     figures.put(Figure.END_NS, context.simulator.nowNs());
@@ -246,5 +248,13 @@ final class RunEvaluator {
       }
     }
     return drops;
+  }
+
+  private void addFastPath(Map<Figure, Long> figures) {
+    FastPathCounts counts = context.fabric.fastPathCounts();
+    if (counts.frames() > 0) {
+      figures.put(Figure.KERNEL_ORDERED, counts.ordered());
+      figures.put(Figure.KERNEL_ANSWERED, counts.answered());
+    }
   }
 }

@@ -274,6 +274,11 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
+  public void deliveredAhead(SimulatedInstance at, Effect.Deliver delivery) {
+    observer.deliveredAhead(at.node(), delivery);
+  }
+
+  @Override
   public void delivered(SimulatedInstance at, Effect.Deliver delivery) {
     digest.add(RecordKind.DELIVERED, at.node(), simulator.nowNs(), delivery.slot());
     digest.add(RecordKind.STATE, at.node(), simulator.nowNs(), delivery.stateDigest());

@@ -7,8 +7,8 @@
  * costs, {@code Saturation} suspends the liveness bounds while a queue stays busy.
  *
  * <p>In a run of Paxos with faults, the seed turns on features of live fabrics. Even seeds put
- * several messages into one frame. Seeds 6 and 7, modulo 8, authenticate frames. With seeds 3 and
- * 4, modulo 8, some members lack the fast path.
+ * several messages into one frame. Seeds 6 and 7, modulo 8, authenticate frames. With seeds 2 and
+ * 5, modulo 8, all switches have the fast path, and with 3 and 4 some have.
  *
  * <p>After healing, the time allowed for an answer is the sum of 20 maximum election timeouts, 10
  * maximum client timeouts and, with service hosts, 10 reply timeouts. Many clients get more time,

@@ -1,144 +1,117 @@
 package io.quorate.sim.bpf;
 
 import io.quorate.fabric.fastpath.Bytecode;
-import io.quorate.fabric.fastpath.LoadedProgram;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
-/** The fast path's program with its maps, and the kernel's functions as bpf-helpers(7) has them. */
-public final class InterpretedProgram implements LoadedProgram {
+/** One run of the fast path's program, with the kernel's functions as bpf-helpers(7) has them. */
+public final class InterpretedProgram {
 
-  private static final long[] CODE = Bytecode.read();
+  /** What a run finds of its machine. */
+  public interface Kernel {
 
-  private static final int XDP_ADJUST_TAIL = 65;
+    long nowNs();
+
+    /** Sends a frame into an interface, or out of it; false if the frame is lost. */
+    boolean send(int interfaceIndex, boolean isIngress, byte[] frame);
+  }
+
+  private static final long[] ON_PORT = linked(0);
+  private static final long[] ON_HOST = linked(1);
+
+  private static final int KTIME_GET_NS = 5;
+  private static final int GET_SMP_PROCESSOR_ID = 8;
+  private static final int SKB_STORE_BYTES = 9;
+  private static final int CLONE_REDIRECT = 13;
+  private static final int SKB_VLAN_POP = 19;
+  private static final int SKB_LOAD_BYTES = 26;
+  private static final int SKB_CHANGE_TAIL = 38;
+  private static final int GET_SOCKET_COOKIE = 46;
   private static final int RINGBUF_OUTPUT = 130;
-  private static final int XDP_GET_BUFF_LEN = 188;
-  private static final int XDP_LOAD_BYTES = 189;
-  private static final int XDP_STORE_BYTES = 190;
-  private static final int XDP_PASS = 2;
-  private static final int XDP_TX = 3;
-  private static final int EINVAL = 22;
+  private static final int NET_XMIT_DROP = 1;
+  private static final int EFAULT = 14;
 
-  private final ByteBuffer memory =
-      ByteBuffer.allocate(Bytecode.MEMORY_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-  private final ArrayDeque<byte[]> journal = new ArrayDeque<>();
-  private final Runnable awaited;
-  private final boolean savesTime;
+  // struct __sk_buff
+  private static final int LENGTH = 0;
+  private static final int HAS_TAG = 20;
+  private static final int TAG = 24;
 
-  /** {@code awaited} must let the run proceed that is inside the gate. */
-  public InterpretedProgram(Runnable awaited, boolean savesTime) {
-    this.awaited = awaited;
-    this.savesTime = savesTime;
+  private final ByteBuffer context = ByteBuffer.allocate(28).order(ByteOrder.LITTLE_ENDIAN);
+  private final Interpreter interpreter;
+  private final Kernel kernel;
+
+  /** On the Paxos port the processor, and on a host the socket that has sent the frame. */
+  private final long origin;
+
+  private byte[] frame;
+
+  private InterpretedProgram(
+      long[] code, ByteBuffer memory, Kernel kernel, long origin, byte[] frame) {
+    this.interpreter = new Interpreter(code, memory, context, this::call);
+    this.kernel = kernel;
+    this.origin = origin;
+    this.frame = frame;
+    context.putInt(LENGTH, frame.length);
   }
 
-  @Override
-  public boolean savesTime() {
-    return savesTime;
+  private static long[] linked(long watches) {
+    long[] code = Bytecode.read();
+    Bytecode.link(code, Bytecode.WATCHES, 0, watches);
+    return code;
   }
 
-  /** A run on a tagged frame, which it may change, and lengthen to {@code bytesMax}. */
-  public Run begin(byte[] frame, int bytesMax) {
-    return new Run(frame, bytesMax);
+  /** A run on the Paxos port, for a frame that came with this tag; -1 for none. */
+  public static InterpretedProgram onPort(
+      ByteBuffer memory, Kernel kernel, int processor, int tag, byte[] frame) {
+    InterpretedProgram run =
+        new InterpretedProgram(ON_PORT, memory, kernel, processor, frame.clone());
+    run.context.putInt(HAS_TAG, tag < 0 ? 0 : 1).putInt(TAG, Math.max(0, tag));
+    return run;
   }
 
-  @Override
-  public ByteBuffer memory() {
-    return memory;
+  /** A run on a host's interface, for a frame that this socket has sent. */
+  public static InterpretedProgram onHost(
+      ByteBuffer memory, Kernel kernel, long socket, byte[] frame) {
+    return new InterpretedProgram(ON_HOST, memory, kernel, socket, frame);
   }
 
-  @Override
-  public boolean moveGate(long from, long to) {
-    boolean moves = memory.getLong(GATE) == from;
-    if (moves) {
-      memory.putLong(GATE, to);
-    }
-    return moves;
+  /** Executes at most so many instructions, and returns true if the run has ended. */
+  public boolean proceed(int instructions) {
+    return interpreter.run(instructions);
   }
 
-  @Override
-  public void awaitRun() {
-    awaited.run();
-  }
-
-  @Override
-  public byte @Nullable [] nextEntry() {
-    return journal.poll();
-  }
-
-  /** The program at work on one frame. */
-  public final class Run {
-    private final Interpreter interpreter = new Interpreter(CODE, memory, this::call);
-    private final int bytesMax;
-    private byte[] frame;
-    private boolean hasJournaled;
-
-    private Run(byte[] frame, int bytesMax) {
-      this.frame = frame;
-      this.bytesMax = bytesMax;
-    }
-
-    /** Executes at most so many instructions, and returns true if the run has ended. */
-    public boolean proceed(int instructions) {
-      return interpreter.run(instructions);
-    }
-
-    /** True once the process can see the run's entry; the frame is the answer by then. */
-    public boolean hasJournaled() {
-      return hasJournaled;
-    }
-
-    /** At the end: true if the frame goes back into the switch, and not to the process. */
-    public boolean sends() {
-      return switch (interpreter.result()) {
-        case XDP_TX -> true;
-        case XDP_PASS -> false;
-        default -> throw new IllegalStateException("the program has dropped a frame");
-      };
-    }
-
-    public byte[] frame() {
-      return frame;
-    }
-
-    private long call(int number, long[] registers) {
-      return switch (number) {
-        case XDP_GET_BUFF_LEN -> frame.length;
-        case XDP_ADJUST_TAIL -> resize(frame.length + (int) registers[2]);
-        case XDP_LOAD_BYTES, XDP_STORE_BYTES ->
-            copy(number == XDP_LOAD_BYTES, (int) registers[2], registers[3], (int) registers[4]);
-        case RINGBUF_OUTPUT -> output(registers[2], new byte[(int) registers[3]]);
-        default -> throw new IllegalStateException("helper " + number + " is unknown");
-      };
-    }
-
-    private int resize(int bytes) {
-      if (bytes > bytesMax) {
-        return -EINVAL;
+  private long call(int number, long[] registers) {
+    return switch (number) {
+      case KTIME_GET_NS -> kernel.nowNs();
+      case GET_SMP_PROCESSOR_ID, GET_SOCKET_COOKIE -> origin;
+      case SKB_LOAD_BYTES, SKB_STORE_BYTES ->
+          copy(number == SKB_LOAD_BYTES, (int) registers[2], registers[3], (int) registers[4]);
+      case SKB_CHANGE_TAIL -> {
+        frame = Arrays.copyOf(frame, (int) registers[2]);
+        context.putInt(LENGTH, frame.length);
+        yield 0;
       }
-      frame = Arrays.copyOf(frame, bytes);
-      return 0;
-    }
-
-    private int copy(boolean fromFrame, int at, long address, int bytes) {
-      if (at + bytes > frame.length) {
-        return -EINVAL;
+      case SKB_VLAN_POP -> {
+        context.putInt(HAS_TAG, 0);
+        yield 0;
       }
-      if (fromFrame) {
-        interpreter.region(address).put((int) address, frame, at, bytes);
-      } else {
-        interpreter.region(address).get((int) address, frame, at, bytes);
-      }
-      return 0;
-    }
+      case CLONE_REDIRECT ->
+          kernel.send((int) registers[2], registers[3] != 0, frame.clone()) ? 0 : NET_XMIT_DROP;
+      case RINGBUF_OUTPUT -> 0; // A simulated process never sleeps through a call.
+      default -> throw new IllegalStateException("helper " + number + " is unknown");
+    };
+  }
 
-    private int output(long address, byte[] entry) {
-      interpreter.region(address).get((int) address, entry);
-      journal.add(entry);
-      hasJournaled = true;
-      return 0;
+  private int copy(boolean fromFrame, int at, long address, int bytes) {
+    if (at + bytes > frame.length) {
+      return -EFAULT;
     }
+    if (fromFrame) {
+      interpreter.region(address).put((int) address, frame, at, bytes);
+    } else {
+      interpreter.region(address).get((int) address, frame, at, bytes);
+    }
+    return 0;
   }
 }

@@ -19,7 +19,9 @@ final class Interpreter {
   /** An address has its region in the upper half. */
   private static final long STACK = 1L << 32;
 
+  private static final long CONTEXT = 2L << 32;
   private static final int STACK_BYTES = 512;
+  private static final int CALLS_MAX = 8;
   private static final long LOW = 0xffff_ffffL;
 
   // Classes of instructions, the bit for a source register, and single opcodes.
@@ -34,21 +36,30 @@ final class Interpreter {
   private static final int EXIT = 0x95;
   private static final int ATOMIC = 0xdb;
   private static final int TO_BIG_ENDIAN = 0xdc;
+  private static final int ADD = 0;
   private static final int EXCHANGE = 0xe1;
   private static final int COMPARE_AND_EXCHANGE = 0xf1;
 
   private final long[] code;
   private final ByteBuffer memory;
   private final Helpers helpers;
+  private final ByteBuffer context;
   private final ByteBuffer stack = ByteBuffer.allocate(STACK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+
+  /** For each call that has not returned: the registers 6 to 9, and where it was made. */
+  private final long[] callers = new long[5 * CALLS_MAX];
+
+  private int calls;
   private final long[] registers = new long[11];
   private int next;
 
   /** {@code memory} lies at {@link Bytecode#MEMORY}. */
-  Interpreter(long[] code, ByteBuffer memory, Helpers helpers) {
+  Interpreter(long[] code, ByteBuffer memory, ByteBuffer context, Helpers helpers) {
     this.code = code;
     this.memory = memory;
     this.helpers = helpers;
+    this.context = context;
+    registers[1] = CONTEXT;
     registers[10] = STACK + STACK_BYTES;
   }
 
@@ -63,9 +74,18 @@ final class Interpreter {
       int constant = (int) (word >> 32);
       switch (opcode) {
         case EXIT -> {
-          return true;
+          if (calls == 0) {
+            return true;
+          }
+          leave();
         }
-        case CALL -> registers[0] = helpers.call(constant, registers);
+        case CALL -> {
+          if (from == 0) {
+            registers[0] = helpers.call(constant, registers);
+          } else {
+            enter(constant);
+          }
+        }
         case Bytecode.LOAD_WIDE -> registers[to] = Bytecode.constant(code, next++);
         case TO_BIG_ENDIAN -> registers[to] = Long.reverseBytes(registers[to]) >>> (64 - constant);
         case ATOMIC -> exchange(constant, registers[to] + offset, from);
@@ -76,8 +96,18 @@ final class Interpreter {
     return false;
   }
 
-  int result() {
-    return (int) registers[0];
+  /** Each function has an equal part of the stack. */
+  private void enter(int distance) {
+    System.arraycopy(registers, 6, callers, 5 * calls, 4);
+    callers[5 * calls++ + 4] = next;
+    registers[10] -= STACK_BYTES / CALLS_MAX;
+    next += distance;
+  }
+
+  private void leave() {
+    next = (int) callers[5 * --calls + 4];
+    System.arraycopy(callers, 5 * calls, registers, 6, 4);
+    registers[10] += STACK_BYTES / CALLS_MAX;
   }
 
   private void execute(int opcode, int to, long source, int offset, int constant) {
@@ -89,7 +119,7 @@ final class Interpreter {
       case ALU -> registers[to] = compute(opcode, left, right, 63);
       case ALU32 -> registers[to] = compute(opcode, left & LOW, right, 31) & LOW;
       case JUMP -> next += holds(opcode, left, right) ? offset : 0;
-      case JUMP32 -> next += holds(opcode, left & LOW, right & LOW) ? offset : 0;
+      case JUMP32 -> next += holds(opcode, (int) left, (int) right) ? offset : 0;
       default -> throw unknown();
     }
   }
@@ -109,6 +139,7 @@ final class Interpreter {
     };
   }
 
+  /** Numbers of 32 bits keep both orders when their sign is extended. */
   private boolean holds(int opcode, long left, long right) {
     int order = Long.compareUnsigned(left, right);
     return switch (opcode >> 4) {
@@ -117,8 +148,10 @@ final class Interpreter {
       case 0x2 -> order > 0;
       case 0x3 -> order >= 0;
       case 0x5 -> order != 0;
+      case 0x6 -> left > right;
       case 0xa -> order < 0;
       case 0xb -> order <= 0;
+      case 0xc -> left < right;
       default -> throw unknown();
     };
   }
@@ -146,10 +179,13 @@ final class Interpreter {
   }
 
   private void exchange(int operation, long address, int from) {
-    if (operation != EXCHANGE && operation != COMPARE_AND_EXCHANGE) {
+    long old = region(address).getLong((int) address);
+    if (operation == ADD) {
+      region(address).putLong((int) address, old + registers[from]);
+      return;
+    } else if (operation != EXCHANGE && operation != COMPARE_AND_EXCHANGE) {
       throw unknown();
     }
-    long old = region(address).getLong((int) address);
     if (operation == EXCHANGE || old == registers[0]) {
       region(address).putLong((int) address, registers[from]);
     }
@@ -159,11 +195,11 @@ final class Interpreter {
   /** The lower half of the address is an index into the result. */
   ByteBuffer region(long address) {
     long start = address & ~LOW;
-    if (start != STACK && start != Bytecode.MEMORY) {
+    if (start != Bytecode.MEMORY && start != STACK && start != CONTEXT) {
       throw new IllegalStateException(
           String.format(Locale.ROOT, "instruction %s uses address %x", next, address));
     }
-    return start == STACK ? stack : memory;
+    return start == Bytecode.MEMORY ? memory : start == STACK ? stack : context;
   }
 
   private IllegalStateException unknown() {

@@ -126,6 +126,13 @@ public final class Observers implements Observer {
   }
 
   @Override
+  public void deliveredAhead(int node, Effect.Deliver delivery) {
+    for (Observer observer : each) {
+      observer.deliveredAhead(node, delivery);
+    }
+  }
+
+  @Override
   public void installed(int node, Effect.Installed installed) {
     for (Observer observer : each) {
       observer.installed(node, installed);

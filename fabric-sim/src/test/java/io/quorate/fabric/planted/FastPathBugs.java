@@ -11,41 +11,50 @@ final class FastPathBugs {
 
   static final List<PlantedBug> ALL =
       List.of(
-          named("fast-path-takes-a-retry", "The program gives a request that is done another slot.")
-              .in(FAST_PATH, "routine.nextSequence(value.session())", "value.sequence()"),
-          named("fast-path-open-in-an-election", "A PREPARE or the like leaves the gate open.")
+          named(
+                  "program-delivers-on-one-vote",
+                  "The program takes a slot for chosen before its quorum.")
+              .in(Mutant.PROGRAM, "slot->votes < s->quorum", "slot->votes < s->quorum - 1"),
+          named(
+                  "program-votes-in-any-ballot",
+                  "The program votes without a look at the ballot or its owner.")
+              .in(
+                  Mutant.PROGRAM,
+                  "!has_ballot(in, &s->accept) || in->sender != s->accept.sender",
+                  "0"),
+          named("program-ignores-checksums", "The program takes a damaged message.")
+              .in(Mutant.PROGRAM, "&& in->crc == checksum(carrier, in)", "&& carrier"),
+          named(
+                  "program-stamps-a-copy",
+                  "The program orders a packet that the network has doubled.")
+              .in(Mutant.PROGRAM, "skipped >= client->unseen", "client->unseen == 0"),
+          named("program-counts-any-reply", "The program counts different replies as equal.")
+              .in(
+                  Mutant.PROGRAM,
+                  "poll->offset != offset || poll->bytes != bytes || !are_equal(carrier, PLACE(poll->reply), PLACE(vote) + before, bytes)",
+                  "poll->offset != offset"),
+          named(
+                  "program-answers-twice",
+                  "The program answers again for each vote beyond the majority.")
+              .in(Mutant.PROGRAM, "poll->votes < s->majority;", "1;"),
+          named(
+                  "program-trusts-a-new-server",
+                  "The program does not notice that another socket answers.")
+              .in(Mutant.PROGRAM, "__sync_fetch_and_add(&h->changes, 1);", ""),
+          named("fast-path-journal-left", "The process goes on although the journal is not empty.")
+              .in(FAST_PATH, "seize(LoadedProgram.HELD); catchUp();", "seize(LoadedProgram.HELD);"),
+          named(
+                  "fast-path-forgets-its-hosts",
+                  "A new process ignores what the program has sent for the last.")
               .in(
                   FAST_PATH,
-                  "switchProgram > Programs.ON_CONTROL",
-                  "switchProgram >= Programs.ON_CONTROL"),
-          named("fast-path-journal-left", "The replica goes on although the journal is not empty.")
-              .in(FAST_PATH, "takeGate(); catchUp();", "takeGate();"),
+                  "side != null && Registers.isProgramAhead(parts.registers())",
+                  "false"),
           named("fast-path-beyond-the-window", "The program's last slot is one too high.")
               .in(
                   "paxos/consensus/Window",
                   "return forgettableBelow() + slots;",
-                  "return forgettableBelow() + slots + 1;"),
-          named("fast-path-run-not-awaited", "The replica goes on while a run is inside the gate.")
-              .in(
-                  FAST_PATH,
-                  "program.awaitRun();",
-                  "program.moveGate(LoadedProgram.BUSY, LoadedProgram.OPEN);"),
-          named("fast-path-keeps-evicted-sessions", "The program knows sessions that are evicted.")
-              .in(FAST_PATH, "evictions != routine.evictions()", "false"),
-          named(
-                  "fast-path-open-after-the-hold",
-                  "When no vote has come in time, the process sends the copies but leaves the gate open.")
-              .in(
-                  FAST_PATH,
-                  "holds.spun(held.isEmpty());",
-                  "holds.spun(held.isEmpty()); held.forEach(driver::send); held.clear(); return sleepNsMax;"),
-          named(
-                  "fast-path-votes-for-any-slot",
-                  "`phase2.c` takes an ACCEPT for another slot for the next one.")
-              .in(
-                  Mutant.PROGRAM,
-                  "be64(in->slot) == (s->leads ? 0 : s->slot)",
-                  "(!s->leads || in->slot == 0)"));
+                  "return forgettableBelow() + slots + 1;"));
 
   private FastPathBugs() {}
 }

@@ -44,6 +44,12 @@ final class Hunt {
   /** Ends the name of a fabric on which every run has a host that refuses writes. */
   static final String REFUSING = "-refusing";
 
+  /** The fabric whose steady state the fast path takes whole. */
+  static final String FAST = "wan-three-fast";
+
+  /** Ends the name of a fabric on which two busy servers restart at once, and agree by mistake. */
+  static final String RESTARTS = "-restarts";
+
   /** Each fabric has a range of seeds of its own, since a seed turns the same knobs on all. */
   private static final int RANGE = 1_024;
 
@@ -94,7 +100,8 @@ final class Hunt {
   /** As {@link #from}, for a bug that needs the runs of this kind. Here members are edges too. */
   static @Nullable Catch onMachines(
       String kind, long firstSeed, BiFunction<String, Long, List<String>> trial) {
-    return among(run -> new Place("three-machines" + kind, firstSeed * RANGE + run), trial);
+    String fabric = kind.startsWith(FAST) ? kind : "three-machines" + kind;
+    return among(run -> new Place(fabric, firstSeed * RANGE + run), trial);
   }
 
   /**

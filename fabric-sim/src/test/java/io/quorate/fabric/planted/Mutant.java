@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class Mutant extends ClassLoader {
 
   /** The name of the fast path's source in a patch, and of its bytecode among the classes. */
-  static final String PROGRAM = "phase2.c";
+  static final String PROGRAM = "fastpath.c";
 
   private final Map<String, byte[]> patched;
 
@@ -209,7 +209,7 @@ public final class Mutant extends ClassLoader {
 
   @Override
   public @Nullable InputStream getResourceAsStream(String name) {
-    byte[] program = name.endsWith("/phase2.bpf") ? patched.get(PROGRAM) : null;
+    byte[] program = name.endsWith("/fastpath.bpf") ? patched.get(PROGRAM) : null;
     return program == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(program);
   }
 

@@ -162,6 +162,12 @@ final class PlantedBugsTest {
     if (bug.name().equals("unsure-reply-not-proved")) {
       return Hunt.UNSURE;
     }
+    if (bug.name().equals("program-trusts-a-new-server")) {
+      return Hunt.FAST + Hunt.RESTARTS;
+    }
+    if (FastPathBugs.ALL.contains(bug)) {
+      return Hunt.FAST;
+    }
     if (VoteBugs.ALL.contains(bug)) {
       return Hunt.REFUSING;
     }

@@ -27,7 +27,7 @@ final class SwitchBugs {
                   "A packet that the network has doubled on its way in is taken for two.")
               .in(
                   "fabric/switchprogram/Ingress",
-                  "if (isCopy(bytes, ip, udp, client)) {",
+                  "if (isCopy(bytes, ip, udp, Ipv4.identification(bytes, ip))) {",
                   "if (false) {"));
 
   private SwitchBugs() {}

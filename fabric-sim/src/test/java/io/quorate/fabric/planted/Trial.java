@@ -9,6 +9,7 @@ import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.campaign.SeedRun;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
@@ -39,6 +40,7 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
 
   private static final long STRAY_NS = 200_000_000;
   private static final long QUIET_NS = 2_000_000_000;
+  private static final long BETWEEN_LOOKS_NS = 213_000_000;
   private static final long REBOOT_NS = 1_000_000_000;
 
   private final Map<String, LongFunction<Scenario>> campaigns = new TreeMap<>();
@@ -56,6 +58,7 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
                     Hunt.BATCHES,
                     Hunt.QUIET,
                     Hunt.UNSURE,
+                    Hunt.RESTARTS,
                     Hunt.REFUSING),
                 ""));
     Workload workload = name.endsWith(Hunt.REDIS) ? Workload.parse("redis") : Workload.DEFAULT;
@@ -71,6 +74,15 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
     if (name.endsWith(Hunt.UNSURE)) {
       return withReboot(
           fabric, EnumSet.of(ServerHabit.GREETING, ServerHabit.QUIET, ServerHabit.WRONG_REPLAY));
+    }
+    if (name.endsWith(Hunt.RESTARTS)) {
+      List<TimedFault> reboots =
+          Stream.of("h1", "h2")
+              .map(host -> new TimedFault(BETWEEN_LOOKS_NS, 0, new Fault.HostReboot(host)))
+              .toList();
+      FaultSchedule faults = Disturbances.addTo(new FaultSchedule(reboots));
+      Workload busy = Workload.parse("kv:think=0");
+      return seed -> new Scenario(fabric, busy, faults, seed, 2 * STRAY_NS, Protocol.KEY_VALUE);
     }
     if (name.endsWith(Hunt.QUIET)) {
       List<TimedFault> losses =

@@ -38,7 +38,7 @@ final class CalmRunsTest {
   }
 
   @Test
-  void noCopyOfAProposalWaitsForTheFastPath() {
+  void aRequestForServersTakesItsLinksAndNoMore() {
     RunResult result = run(pod("packets", VOLATILE), "clients=1,think=0", "", 50 * MS);
 
     assertThat(latenciesUs(result, 10 * MS, 50 * MS)).containsOnly(720);
@@ -63,7 +63,9 @@ final class CalmRunsTest {
   void aScheduleThatNamesTheDisturbancesHasThem() {
     String faults = "{at: 0s, disturb: all}, " + HARMLESS;
 
-    RunResult result = run(pod("state machine", VOLATILE), "clients=1,think=0", faults, 100 * MS);
+    Fabric fabric = pod("state machine", VOLATILE);
+
+    RunResult result = run(scenario(fabric, "clients=1,think=0", faults, 100 * MS, 2));
 
     assertThat(Arrays.stream(latenciesUs(result, 10 * MS, 100 * MS)).max().orElseThrow())
         .isGreaterThan(1_000);

@@ -3,53 +3,97 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.switchcontrol.SwitchInstance.FastPathCounts;
-import java.util.function.ToLongFunction;
+import io.quorate.fabric.fastpath.FastPathCounts;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class FastPathTest {
 
   private static final long SECOND_NS = 1_000_000_000;
 
-  /** Links are slow here, so the second copy of most proposals is left to the process. */
-  @Tag("long")
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          crash: S1
-          crash: S2
-          pause: S3
-          loss: {link: S1-S2, probability: 30%}
-          reordering: {link: S1-S2, probability: 50%, hold: 5ms}
-          """)
-  void afterAFaultTheProgramSendsMostMessagesAgain(String fault) {
+  /** With faults, every switch has the program. */
+  private static final long SEED = 5;
+
+  /** What the programs do in half a second, well after a fault. */
+  private static FastPathCounts after(String fabric, String clients, String fault) {
     Scenario scenario =
-        scenario("wan-three-volatile")
-            .asking("askers=1,clients=1,reads=0")
-            .lasting("2s")
+        scenario(fabric)
+            .seed(SEED)
+            .asking(clients)
+            .lasting("5s")
             .at("100ms", fault, "for: 300ms")
             .scenario();
     RunContext run = new RunContext(scenario, Outputs.NONE);
     run.start();
-    run.simulator.runUntil(SECOND_NS);
-    long frames = -sum(run, FastPathCounts::frames);
-    long ahead = -sum(run, FastPathCounts::ahead);
-
-    run.simulator.runUntil(2 * SECOND_NS);
-
-    frames += sum(run, FastPathCounts::frames);
-    ahead += sum(run, FastPathCounts::ahead);
+    run.simulator.runUntil(4 * SECOND_NS);
+    FastPathCounts before = run.fabric.fastPathCounts();
+    run.simulator.runUntil(9 * SECOND_NS / 2);
+    FastPathCounts now = run.fabric.fastPathCounts();
     assertThat(run.violations).isEmpty();
-    assertThat(frames).isGreaterThan(500);
-    assertThat(ahead).isBetween(frames / 2, frames);
+    assertThat(now.requests() - before.requests()).isGreaterThan(50);
+    return new FastPathCounts(
+        now.requests() - before.requests(),
+        now.ordered() - before.ordered(),
+        now.answered() - before.answered(),
+        0,
+        0);
   }
 
-  private static long sum(RunContext run, ToLongFunction<FastPathCounts> count) {
-    return run.fabric.members(0).stream().map(each -> each.fastPathCounts()).mapToLong(count).sum();
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "crash: S1",
+        "crash: S2",
+        "crash: WAN0",
+        "crash: h1",
+        "pause: S3",
+        "pause: h2",
+        "loss: {link: S1-S2, probability: 30%}",
+        "reordering: {link: S1-S2, probability: 50%, hold: 5ms}"
+      })
+  void afterAFaultTheProgramTakesOverlappingRequestsAgain(String fault) {
+    FastPathCounts counts = after("wan-three-fast", "clients=2,think=2ms", fault);
+
+    assertThat(counts.ordered()).isGreaterThan(counts.requests() * 9 / 10);
+    assertThat(counts.answered()).isGreaterThan(counts.requests() * 9 / 10);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"wan-three-volatile, true, false", "wan-three, false, true"})
+  void theProgramOrdersForVolatileMembersAndAnswersForServers(
+      String fabric, boolean orders, boolean answers) {
+    FastPathCounts counts = after(fabric, "askers=1,clients=1,reads=0,think=4ms", "pause: S3");
+
+    assertThat(counts.ordered() > counts.requests() / 2).isEqualTo(orders);
+    assertThat(counts.answered() > counts.requests() / 2).isEqualTo(answers);
+  }
+
+  /** The dead process's successor must know what the program has sent its host. */
+  @ParameterizedTest
+  @ValueSource(strings = {"200ms", "200700us", "201400us"})
+  void aMemberThatRestartsUnderLoadKeepsItsServer(String time) {
+    RunResult run =
+        scenario("wan-three-fast")
+            .seed(SEED)
+            .asking("clients=4,think=0")
+            .lasting("0.4s")
+            .at(time, "reboot: S2")
+            .run();
+
+    assertThat(run.violations()).isEmpty();
+    assertThat(run.count(Figure.KERNEL_ANSWERED)).isPositive();
+    assertThat(run.count(Figure.HOSTS_MISSED) + run.count(Figure.HOSTS_RESTARTED)).isZero();
+  }
+
+  @Test
+  void aRunWithoutFaultsSparesTheInterpreter() {
+    RunResult run = scenario("wan-three-fast").seed(SEED).lasting("0.05s").run();
+
+    assertThat(run.count(Figure.KERNEL_ORDERED)).isZero();
   }
 }

@@ -105,11 +105,11 @@ final class LargeNetworkTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"state machine, 1", "state machine, 2", "packets, 3", "packets, 4"})
+  @CsvSource({"state machine, 1", "state machine, 2", "packets, 6", "packets, 7"})
   void entriesThatComeOnDemandForwardAsWholeTablesDo(String delivery, long seed) {
     Scenario drawn =
         Knobs.drawn(fatTree(6, 80, delivery), Workload.parse("kv:rate=500"), seed, 500 * MS);
-    // A switch with an entry of the user's has whole tables.
+    // A switch with an entry of the user's has whole tables. Its fast path would stamp no packet.
     List<FlowLine> unused =
         drawn.fabric().switches().stream()
             .map(each -> new FlowLine("add-flow " + each.name() + " table=99,actions=drop", "test"))

@@ -39,7 +39,7 @@ final class ProcessOptionsTest {
 
   @Test
   void anEvenSeedSharesFrames() {
-    assertThat(sum(run(withAPause(2)), SwitchNode::framesSaved)).isPositive();
+    assertThat(sum(run(withAPause(8)), SwitchNode::framesSaved)).isPositive();
   }
 
   @Test
@@ -52,7 +52,7 @@ final class ProcessOptionsTest {
     RunContext run = run(scenario("wan-three-volatile").seed(6));
 
     assertThat(sum(run, SwitchNode::framesSaved)).isZero();
-    assertThat(havePrograms(run)).containsOnly(true);
+    assertThat(havePrograms(run)).containsOnly(false);
   }
 
   @Test

@@ -55,7 +55,7 @@ final class MemberHosts {
   private final Shelf shelf;
   private final Retention retention;
   final MemberVotes votes;
-  private final List<HostSupervisor> local = new ArrayList<>();
+  final List<HostSupervisor> local = new ArrayList<>();
 
   /** These three are null unless the servers run under the log's clock. */
   private final @Nullable Ticker ticker;

@@ -98,7 +98,10 @@ final class MemberVotes {
       case Note.Outvoted verdict -> {
         return outvoted(verdict);
       }
-      case Note.VotesWanted _ -> questions.add(new Question(node, note));
+      case Note.VotesWanted _ -> {
+        local.forEach(each -> each.feed.recall());
+        questions.add(new Question(node, note));
+      }
       case Note.DigestsWanted _ when isMember -> questions.add(new Question(node, note));
       case Note.Digests part when site.nodeOf(part.report().voter().host()) == node -> copy(part);
       default -> {

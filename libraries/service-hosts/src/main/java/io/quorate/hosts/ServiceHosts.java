@@ -16,6 +16,7 @@ import io.quorate.hosts.log.Consents;
 import io.quorate.hosts.log.DigestFiles;
 import io.quorate.hosts.log.LogEntry;
 import io.quorate.hosts.log.NumberedFiles;
+import io.quorate.hosts.log.OrderedPackets;
 import io.quorate.hosts.log.PacketLog;
 import io.quorate.hosts.log.Request;
 import io.quorate.hosts.log.Rulings;
@@ -29,6 +30,7 @@ import io.quorate.hosts.states.ServerFiles;
 import io.quorate.hosts.step.JoinedDatagrams;
 import io.quorate.hosts.stream.StreamEdge;
 import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.HostSupervisor;
 import io.quorate.hosts.votes.AnsweredMark;
 import io.quorate.hosts.votes.DatagramGathering;
 import io.quorate.hosts.votes.ReplyVotes;
@@ -110,7 +112,8 @@ public final class ServiceHosts {
     DigestFiles.dropAfter(files, log.requests());
   }
 
-  private void wake() {
+  /** The next {@link #pump} has work. */
+  public void wake() {
     dueNs = Long.MIN_VALUE;
   }
 
@@ -311,6 +314,32 @@ public final class ServiceHosts {
       }
     }
     return true;
+  }
+
+  // ---------------------------------------------------------------- for the fast path
+
+  public Site site() {
+    return site;
+  }
+
+  public ReplyVotes votes() {
+    return votes;
+  }
+
+  /** Null at a switch that is no member. */
+  public @Nullable OrderedPackets packets() {
+    return member == null ? null : member.packets;
+  }
+
+  public List<HostSupervisor> local() {
+    return member == null ? List.of() : member.local;
+  }
+
+  /** Writes the digests that are new. */
+  public void keepDigests() {
+    if (member != null) {
+      member.votes.digests.keep();
+    }
   }
 
   // ---------------------------------------------------------------- for drivers and operators

@@ -23,6 +23,7 @@ final class ShippedFabrics {
           "three-machines",
           "two-groups",
           "two-sites-kv",
+          "wan-three-fast",
           "wan-three-kv-leases",
           "wan-three-kv",
           "wan-three-sampled",

@@ -365,6 +365,11 @@ public final class AttachedFabric implements Deployment {
   }
 
   @Override
+  public String paxosInterface(String switchName) {
+    return ports.port(switchName);
+  }
+
+  @Override
   public synchronized List<String> cachedInterfaces(String switchName) {
     List<String> links = state.cached().get(switchName);
     return links == null

@@ -7,7 +7,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +29,12 @@ public final class Bpf implements AutoCloseable {
   private static final int MAP_UPDATE_ELEM = 2;
   private static final int MAP_DELETE_ELEM = 3;
   private static final int PROG_LOAD = 5;
-  private static final int PROG_RUN = 10;
+  private static final int PROG_ATTACH = 8;
+  private static final int PROG_GET_FD_BY_ID = 13;
+  private static final int MAP_GET_FD_BY_ID = 14;
+  private static final int OBJ_GET_INFO_BY_FD = 15;
+  private static final int PROG_QUERY = 16;
+  private static final int BTF_LOAD = 18;
   private static final int LINK_CREATE = 28;
 
   private static final int MAP_TYPE_HASH = 1;
@@ -38,13 +42,17 @@ public final class Bpf implements AutoCloseable {
   private static final int MAP_TYPE_RINGBUF = 27;
   private static final int F_NO_PREALLOC = 1;
   private static final int F_MMAPABLE = 1 << 10;
+  private static final int PROG_TYPE_TC = 3;
+  private static final int ATTACH_TC_INGRESS = 46;
+  private static final int ATTACH_TC_EGRESS = 47;
+  private static final int IDS_MAX = 64;
   private static final int PROG_TYPE_XDP = 6;
   private static final int ATTACH_XDP = 37;
   private static final int XDP_FLAGS_SKB_MODE = 2;
 
   private static final int EBUSY = 16;
   private static final int BUSY_TRIES = 200;
-  private static final int ATTRIBUTE_BYTES = 80;
+  private static final int ATTRIBUTE_BYTES = 96;
   private static final int ELEMENT_BYTES_MAX = 64;
 
   private final long number = systemCallNumber();
@@ -132,25 +140,80 @@ public final class Bpf implements AutoCloseable {
 
   /** Returns the descriptor of a program that the kernel has verified. */
   public int loadXdp(String name, long[] instructions) {
-    ints(PROG_TYPE_XDP, instructions.length);
-    attribute.set(LONG, 8, arena.allocateFrom(LONG, instructions).address());
-    attribute.set(LONG, 16, arena.allocateFrom("").address()); // It needs no GPL-only helper.
-    attribute.setString(48, name);
+    describe(PROG_TYPE_XDP, name, instructions);
     return keep(call(PROG_LOAD), "load an XDP program");
   }
 
-  /**
-   * Runs a program on the frame below the limit of a direct buffer, and returns its verdict. The
-   * buffer then has the frame as the program has left it.
-   */
-  public int runXdp(int program, ByteBuffer frame) {
-    long address = MemorySegment.ofBuffer(frame).address();
-    ints(program, 0, frame.limit(), frame.capacity());
-    attribute.set(LONG, 16, address);
-    attribute.set(LONG, 24, address);
-    demand(call(PROG_RUN), "run an XDP program");
-    frame.limit(attribute.get(Native.INT, 12));
-    return attribute.get(Native.INT, 4);
+  /** The same for tc. {@code functions} has their first instructions; see {@link FunctionTypes}. */
+  public int loadTc(String name, long[] instructions, int[] functions) {
+    byte[] types = FunctionTypes.encoded();
+    ints(0, 0, 0, 0, types.length);
+    attribute.set(LONG, 0, arena.allocateFrom(ValueLayout.JAVA_BYTE, types).address());
+    int described = keep(call(BTF_LOAD), "describe a tc program");
+    int[] starts = new int[2 * functions.length];
+    for (int i = 0; i < functions.length; i++) {
+      starts[2 * i] = functions[i];
+      starts[2 * i + 1] = i == 0 ? FunctionTypes.MAIN : FunctionTypes.OTHER;
+    }
+    describe(PROG_TYPE_TC, name, instructions);
+    attribute.set(Native.INT, 72, described);
+    attribute.set(Native.INT, 76, 2 * Integer.BYTES);
+    attribute.set(LONG, 80, arena.allocateFrom(Native.INT, starts).address());
+    attribute.set(Native.INT, 88, functions.length);
+    return keep(call(PROG_LOAD), "load a tc program");
+  }
+
+  private void describe(int type, String name, long[] instructions) {
+    ints(type, instructions.length);
+    attribute.set(LONG, 8, arena.allocateFrom(LONG, instructions).address());
+    attribute.set(LONG, 16, arena.allocateFrom("").address()); // It needs no GPL-only helper.
+    attribute.setString(48, name);
+  }
+
+  /** Attaches a tc program to an interface of the calling thread's network namespace. */
+  public void attachTc(int program, int interfaceIndex, String interfaceName, boolean isIngress) {
+    ints(program, interfaceIndex, isIngress ? ATTACH_TC_INGRESS : ATTACH_TC_EGRESS);
+    var _ = keep(call(LINK_CREATE), "attach a tc program to " + interfaceName);
+  }
+
+  /** The program runs on what the interface sends, and it and its maps last as long as that. */
+  public void keepAt(int program, int interfaceIndex, String interfaceName) {
+    ints(interfaceIndex, program, ATTACH_TC_EGRESS);
+    demand(call(PROG_ATTACH), "attach a tc program to " + interfaceName);
+  }
+
+  /** The descriptor of a variable of this size that {@link #keepAt} has kept; -1 for none. */
+  public int variableKeptAt(int interfaceIndex, int bytes) {
+    MemorySegment programs = arena.allocate(Native.INT, IDS_MAX);
+    ints(interfaceIndex, ATTACH_TC_EGRESS, 0, 0, 0, 0, IDS_MAX);
+    attribute.set(LONG, 16, programs.address());
+    demand(call(PROG_QUERY), "use tcx, which Linux has from 6.6 on");
+    for (int program :
+        programs.asSlice(0, 4L * attribute.get(Native.INT, 24)).toArray(Native.INT)) {
+      MemorySegment maps = arena.allocate(Native.INT, IDS_MAX);
+      MemorySegment about = arena.allocate(64, 8);
+      about.set(Native.INT, 52, IDS_MAX);
+      about.set(LONG, 56, maps.address());
+      var _ = inspect(PROG_GET_FD_BY_ID, program, about);
+      for (int i = 0; i < about.get(Native.INT, 52); i++) {
+        MemorySegment sizes = arena.allocate(16, 8);
+        int map = inspect(MAP_GET_FD_BY_ID, maps.getAtIndex(Native.INT, i), sizes);
+        if (sizes.get(Native.INT, 12) == bytes) {
+          return map;
+        }
+      }
+    }
+    return -1;
+  }
+
+  /** Opens a program or a map, and reads the start of its bpf_prog_info or bpf_map_info. */
+  private int inspect(int command, int id, MemorySegment about) {
+    ints(id);
+    int descriptor = keep(call(command), "open a former process's BPF object");
+    ints(descriptor, (int) about.byteSize());
+    attribute.set(LONG, 8, about.address());
+    demand(call(OBJ_GET_INFO_BY_FD), "inspect a former process's BPF object");
+    return descriptor;
   }
 
   /**

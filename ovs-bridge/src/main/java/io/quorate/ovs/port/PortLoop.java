@@ -221,10 +221,12 @@ public final class PortLoop implements AutoCloseable {
   }
 
   private void poll(long waitNs) {
+    boolean isReady = false;
     for (Entry entry : entries) {
       entry.source.setAsleep(waitNs > 0);
+      isReady |= entry.source.isReady(); // It may not have heard of the sleep.
     }
-    waits.await(waitNs);
+    waits.await(isReady ? 0 : waitNs);
     polledNs = System.nanoTime();
     for (int i = 0; i < entries.size(); i++) {
       entries.get(i).source.setAsleep(false);

@@ -151,7 +151,11 @@ final class InstanceReplay implements AutoCloseable {
   }
 
   private void arrive(Input.Arrived arrived) {
-    trace.arrived(arrived.frame());
+    if (arrived.program() == Programs.STAMPED) {
+      trace.emitted(arrived.frame());
+    } else if (arrived.program() != Programs.WAITING) {
+      trace.arrived(arrived.frame());
+    }
     Frame frame = new Frame(arrived.frame());
     Verdict verdict = running().instance().run(arrived.program(), frame);
     // The ingress wraps a client's packet in place instead of emitting a frame.

@@ -48,9 +48,6 @@ public record LiveSettings(
         given.add(each);
       }
     }
-    if (driver == Driver.ATTACHED) {
-      given.remove(Circumstance.NO_FAST_PATH); // There it is the default.
-    }
     return new IgnoredSettings(driver, fabric, workload, application, given).line(directLinks);
   }
 

@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Names the thread of a built-in server as the holder of its socket, for the {@link QuickCheck}.
- * Only switches in a shared network need that, because they cannot ask a host's kernel for the
- * socket.
+ * The fast path needs that, and so do switches in a shared network, which cannot ask a host's
+ * kernel for the socket.
  */
 record BuiltInFacts(Deployment live, ServicePort port) {
 
@@ -22,9 +22,6 @@ record BuiltInFacts(Deployment live, ServicePort port) {
 
   /** Call on the new server's thread. */
   void publish() {
-    if (!live.isShared()) {
-      return;
-    }
     Path file = ServerFacts.file(live.runDirectory(), port);
     try (PortSockets sockets = PortSockets.open(live, port)) {
       String id =

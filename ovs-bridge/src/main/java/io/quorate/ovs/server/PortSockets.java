@@ -167,6 +167,11 @@ public final class PortSockets implements AutoCloseable {
     return quickCheck.stillRuns(socket);
   }
 
+  /** As {@link HostKeeper#isOneProcess}. */
+  public boolean isOneProcess(long socket) {
+    return quickCheck.isOneProcess(socket);
+  }
+
   /**
    * The sockets that stand for the server: those that get the datagrams of a new client. A server
    * may also connect its only socket, as {@code nc -ul} does. The clients' own sockets do not

@@ -53,6 +53,11 @@ final class QuickCheck implements AutoCloseable {
     seen = latest;
   }
 
+  boolean isOneProcess(long socket) {
+    Seen latest = seen;
+    return socket == latest.socket() && latest.holders().size() == 1;
+  }
+
   /** False if the server has been replaced, or if only a look can tell. */
   boolean stillRuns(long socket) {
     Seen latest = seen;

@@ -1,7 +1,10 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
+import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortException;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.xdp.KernelProgram;
@@ -9,54 +12,71 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path's program on a switch's Paxos port. An interface takes one XDP program, so it
- * serves the first of the switch's groups that can use it.
+ * The fast path's program on a switch's Paxos port. It serves the first of the switch's services
+ * that can use it.
  *
- * @param obstacle why a member has no program; empty if it has, or if the switch is no member
+ * @param obstacle why a member or an edge has no program; otherwise empty
  */
 record FastPathAccess(@Nullable KernelProgram program, int serviceIndex, String obstacle) {
 
-  /** Call it with privileges, in the switches' namespace. */
+  /** Call it with privileges. */
   static FastPathAccess open(Deployment site, String switchName, LaunchOptions options) {
     List<Fabric> services = site.fabric().perService();
     String obstacle = "";
     for (int index = 0; index < services.size(); index++) {
-      if (services.get(index).group().node(switchName) > 0) {
-        obstacle = SwitchInstance.fastPathObstacle(services.get(index));
+      Fabric service = services.get(index);
+      if (SwitchInstance.mayUseFastPath(service, switchName, options.hosts().isDeterministic())) {
+        obstacle = obstacle(site, service, options);
         if (obstacle.isEmpty()) {
-          return attach(site, switchName, options, index);
+          return attach(site, switchName, index, !options.hosts().isDeterministic());
         }
       }
     }
-    return none(obstacle);
-  }
-
-  private static FastPathAccess attach(
-      Deployment site, String switchName, LaunchOptions options, int serviceIndex) {
-    if (!options.fastPath()) {
-      return none(site.isShared() ? "--fast-path was not given" : "it is turned off");
-    }
-    if (options.key() != null) {
-      return none("it cannot authenticate frames");
-    }
-    if (!site.isShared() && site.cachedInterfaces(switchName).isEmpty()) {
-      return none("it needs --datapath xdp");
-    }
-    try {
-      return new FastPathAccess(
-          KernelProgram.attach(site.processInterface(switchName)), serviceIndex, "");
-    } catch (PortException refused) {
-      return none(String.valueOf(refused.getMessage()));
-    }
-  }
-
-  private static FastPathAccess none(String obstacle) {
     return new FastPathAccess(null, -1, obstacle);
   }
 
-  /** Puts the program ahead of its member; null if there is none. */
-  @Nullable LiveFastPath drive(LiveInstances instances) {
-    return program == null ? null : new LiveFastPath(program, instances.at(serviceIndex).logic());
+  private static String obstacle(Deployment site, Fabric service, LaunchOptions options) {
+    String ofFabric = SwitchInstance.fastPathObstacle(service, options.hosts().isDeterministic());
+    if (!ofFabric.isEmpty()) {
+      return ofFabric;
+    } else if (!options.fastPath()) {
+      return "it is turned off";
+    } else if (options.key() != null) {
+      return "it cannot authenticate frames";
+    }
+    return !site.isShared() && site.cachedInterfaces(site.switches().getFirst().name()).isEmpty()
+        ? "it needs --datapath xdp"
+        : "";
+  }
+
+  private static FastPathAccess attach(
+      Deployment site, String switchName, int serviceIndex, boolean mayFeed) {
+    KernelProgram program;
+    try {
+      program =
+          NetworkNamespace.callIn(
+              site.switchNamespace(),
+              () ->
+                  KernelProgram.attach(
+                      site.processInterface(switchName), site.paxosInterface(switchName)));
+    } catch (PortException refused) {
+      return new FastPathAccess(null, -1, String.valueOf(refused.getMessage()));
+    }
+    Fabric service = site.fabric().perService().get(serviceIndex);
+    String obstacle = "";
+    for (Host host : service.hosts()) {
+      if (mayFeed
+          && service.service().delivery() == Service.Delivery.PACKETS
+          && service.serves(host)
+          && host.attachedTo().equals(switchName)) {
+        try {
+          program.watch(host, site.hostNamespace(host.name()));
+        } catch (PortException unwatched) {
+          obstacle = "the process feeds " + host.name() + ": " + unwatched.getMessage();
+        }
+      }
+    }
+    return new FastPathAccess(program, serviceIndex, obstacle);
   }
 
   void close() {

@@ -1,6 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.base.json.JsonKey;
+import io.quorate.fabric.fastpath.FastPathCounts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -8,38 +8,51 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * What the fast path of a switch has done since its process started.
+ * What the fast path of a switch has done since its process started; see {@link FastPathCounts}.
  *
- * @param messages the ACCEPTs and LEARNs of its member, one for each receiver
- * @param obstacle why a member has no fast path; otherwise empty
+ * @param obstacle why a member or an edge has no fast path; otherwise empty
  */
-public record FastPathStatus(long messages, @JsonKey("by-kernel") long byKernel, String obstacle) {
+public record FastPathStatus(long requests, long ordered, long answered, String obstacle) {
+
+  /** Begins the description of a fast path that has seen requests. */
+  public static final String USED = "the kernel ordered";
+
+  static FastPathStatus of(FastPathCounts counts, String obstacle) {
+    return new FastPathStatus(counts.requests(), counts.ordered(), counts.answered(), obstacle);
+  }
 
   /** The sum over these switches. */
   public static FastPathStatus of(Collection<ProcessStatus> processes) {
     List<FastPathStatus> all =
         processes.stream().map(ProcessStatus::fastPath).filter(Objects::nonNull).toList();
-    long messages = all.stream().mapToLong(FastPathStatus::messages).sum();
-    long byKernel = all.stream().mapToLong(FastPathStatus::byKernel).sum();
-    String obstacles =
+    return new FastPathStatus(
+        all.stream().mapToLong(FastPathStatus::requests).sum(),
+        all.stream().mapToLong(FastPathStatus::ordered).sum(),
+        all.stream().mapToLong(FastPathStatus::answered).sum(),
         all.stream()
             .map(FastPathStatus::obstacle)
             .filter(each -> !each.isEmpty())
             .distinct()
-            .collect(Collectors.joining("; "));
-    return new FastPathStatus(messages, byKernel, obstacles);
+            .collect(Collectors.joining("; ")));
   }
 
   /** The kernel's share, or why there is none. */
   public String describe() {
-    if (messages == 0) {
-      return obstacle.isEmpty() ? "no proposal or vote yet" : "none (" + obstacle + ")";
+    if (requests == 0) {
+      return obstacle.isEmpty() ? "no request yet" : "none (" + obstacle + ")";
     }
     return String.format(
         Locale.ROOT,
-        "the kernel sent %s%% of %,d proposals and votes%s",
-        100 * byKernel / messages,
-        messages,
-        obstacle.isEmpty() ? "" : "; some members have none (" + obstacle + ")");
+        "%s %s%% of %,d requests%s%s",
+        USED,
+        percent(ordered),
+        requests,
+        answered == 0 ? "" : ", and answered " + percent(answered) + "%",
+        obstacle.isEmpty() ? "" : "; some switches have none (" + obstacle + ")");
+  }
+
+  /** A leader that has restarted has forgotten its count. */
+  private long percent(long part) {
+    return Math.min(100, 100 * part / requests);
   }
 }

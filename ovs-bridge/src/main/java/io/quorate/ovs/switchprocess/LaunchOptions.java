@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param server shell command for service hosts; null for the built-in servers
  * @param service what the built-in servers run, as a {@link io.quorate.fabric.server.ServiceSource}
  *     with absolute paths; empty for the key-value service
- * @param fastPath whether the kernel may handle the messages of Paxos's phase 2
+ * @param fastPath whether the kernel may handle routine frames
  * @param listen the address of {@code --listen} on this machine; null for none
  */
 public record LaunchOptions(

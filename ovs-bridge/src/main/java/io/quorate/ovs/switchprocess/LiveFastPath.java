@@ -1,37 +1,40 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.switchcontrol.SwitchInstance;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.switchcontrol.SwitchTurn;
+import io.quorate.openflow.OpenFlowSwitch;
+import io.quorate.openflow.SwitchPort;
 import io.quorate.ovs.port.PortLoop;
+import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.xdp.KernelProgram;
 
-/** Gives a member a turn when the kernel has written to the journal of its fast path. */
-final class LiveFastPath implements PortLoop.Source {
+/** Gives a switch's process a turn when the program of its fast path calls. */
+record LiveFastPath(KernelProgram program, int serviceIndex) implements PortLoop.Source {
 
-  /** About a dozen entries gather before a busy loop repeats those that are not urgent. */
-  private static final int GATHERED_BYTES = 2_048;
-
-  private final KernelProgram program;
-  private final SwitchInstance member;
-
-  LiveFastPath(KernelProgram program, SwitchInstance member) {
-    this.program = program;
-    this.member = member;
-    member.runBehind(program);
+  /** Tells the program the hosts' ports. Without a connection, the process feeds the hosts. */
+  void connect(Switch of, PortNumbers numbers, OpenFlowSwitch connection) {
+    if (connection.isConnected()) {
+      for (SwitchPort port : connection.ports()) {
+        of.ports().stream()
+            .filter(each -> numbers.swapped(each.number()) == port.number())
+            .forEach(each -> program.connect(each.peer(), port.name()));
+      }
+    }
   }
 
-  FastPathStatus status() {
-    SwitchInstance.FastPathCounts counts = member.fastPathCounts();
-    return new FastPathStatus(counts.frames(), counts.ahead(), "");
+  /** Call it before the service's instance boots. */
+  void runAhead(SwitchTurn turn, SwitchTurn.Reader reader) {
+    turn.runBehind(serviceIndex, program, reader);
   }
 
   @Override
   public boolean isReady() {
-    return program.journalBytes() > (member.isJournalUrgent() ? 0 : GATHERED_BYTES);
+    return program.calls();
   }
 
   @Override
   public int descriptor() {
-    return program.journalDescriptor();
+    return program.bellDescriptor();
   }
 
   @Override

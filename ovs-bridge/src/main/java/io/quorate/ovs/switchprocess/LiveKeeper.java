@@ -66,6 +66,11 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
   }
 
   @Override
+  public boolean isOneProcess(Host host, long socket) {
+    return Objects.requireNonNull(sockets.get(host.name()), host.name()).isOneProcess(socket);
+  }
+
+  @Override
   public boolean canRestart() {
     return !options.ownServers();
   }

@@ -37,6 +37,9 @@ record SwitchAccess(
   /** About so many frames may wait while the process is paused. */
   private static final int RING_FRAMES = 4_096;
 
+  /** With the fast path, all frames come by its journal. No frame has this type. */
+  private static final List<Integer> NO_FRAMES = List.of(0xffff);
+
   /** A frame has the detour's tag, and may have one of its own. */
   private static PortOptions portOptions(int mtuBytes) {
     int frameBytes = Ethernet.HEADER_BYTES + 2 * Ethernet.TAG_BYTES + mtuBytes;
@@ -55,6 +58,8 @@ record SwitchAccess(
             .filter(each -> each.host().attachedTo().equals(switchName))
             .collect(
                 Collectors.toMap(each -> each.host().name(), each -> PortSockets.open(site, each)));
+    FastPathAccess fastPath = FastPathAccess.open(site, switchName, options);
+    PortOptions port = portOptions(Part.mtuBytesMax(site.fabric()));
     return NetworkNamespace.callIn(
         site.switchNamespace(),
         () ->
@@ -62,10 +67,10 @@ record SwitchAccess(
                 RawPorts.open(
                     options.port(),
                     site.processInterface(switchName),
-                    portOptions(Part.mtuBytesMax(site.fabric()))),
+                    fastPath.program() == null ? port : port.withEtherTypes(NO_FRAMES)),
                 key,
                 cached.isEmpty() ? null : XdpCache.load(cached),
-                FastPathAccess.open(site, switchName, options),
+                fastPath,
                 hosts,
                 options.hosts().hasStreams() ? KernelEdge.open(site, switchName) : null,
                 OutsideEdge.open(

@@ -3,6 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.fastpath.FastPathCounts;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchcontrol.PaxosPort;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
@@ -20,6 +21,7 @@ import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.xdp.KernelProgram;
 import io.quorate.ovs.xdp.XdpCache;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
@@ -60,6 +62,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
   private final LiveInstances instances = new LiveInstances();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final RawPort port;
+  private final PortNumbers numbers;
   private final Detours detours = new Detours();
   private final PaxosPort frames;
   private final SwitchTurn turn;
@@ -112,7 +115,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     if (outside != null) {
       outside.keepPortsIn(files.openOutsidePorts());
     }
-    PortNumbers numbers = live.portNumbers(switchName);
+    this.numbers = live.portNumbers(switchName);
     XdpCache loaded = access.cache();
     this.cache =
         loaded == null
@@ -153,7 +156,8 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
       instances.add(open(serviceIndex));
     }
     this.fastAccess = access.fastPath();
-    this.fastPath = fastAccess.drive(instances);
+    KernelProgram program = fastAccess.program();
+    this.fastPath = program == null ? null : new LiveFastPath(program, fastAccess.serviceIndex());
     this.commands = new SwitchCommands(instances, this::status, this::reloadSettings, cache);
     try {
       this.control = ControlSocket.listen(files.control(), SwitchRequest.class, this::command);
@@ -200,6 +204,11 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     }
     if (!barrier.arriveAndAwait()) {
       logger.accept("not all switches have their flows yet; continuing");
+    }
+    if (fastPath != null) {
+      fastPath.connect(of, numbers, flows.connection());
+      var _ = readClock();
+      fastPath.runAhead(turn, this::receive);
     }
     serving = true;
     reloadSettings(); // Commands were rejected during start-up.
@@ -303,6 +312,9 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     flows.leaderChanged(serviceIndex, 0, 0);
     instances.replace(serviceIndex, open(serviceIndex));
     instances.faults(faults);
+    if (fastPath != null && fastPath.serviceIndex() == serviceIndex) {
+      fastPath.runAhead(turn, this::receive);
+    }
     instances.boot(serviceIndex, System.nanoTime(), 0);
   }
 
@@ -356,12 +368,15 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
   public void frame(MemorySegment memory, long offset, int length, long timestampNs) {
     byte[] tagged = FrameHandler.copy(memory, offset, length);
     int tag = VlanTag.tag(tagged);
+    receive(tag, tag < 0 ? tagged : VlanTag.untagged(tagged));
+  }
+
+  private void receive(int tag, byte[] frame) {
     Detours.Detour detour = tag < 0 ? null : detours.at(tag);
     if (detour == null) {
       framesWithoutProgram++;
       return;
     }
-    byte[] frame = VlanTag.untagged(tagged);
     if (detour.program() == Programs.INGRESS) {
       unused.see(frame);
       if (edge != null && edge.take(frame)) {
@@ -460,8 +475,10 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
   }
 
   private ProcessStatus status() {
-    FastPathStatus fast =
-        fastPath == null ? new FastPathStatus(0, 0, fastAccess.obstacle()) : fastPath.status();
+    FastPathCounts fast =
+        fastPath == null
+            ? FastPathCounts.NONE
+            : instances.at(fastPath.serviceIndex()).logic().fastPathCounts();
     List<InstanceStatus> each = new ArrayList<>();
     for (int serviceIndex = 0; serviceIndex < instances.all().size(); serviceIndex++) {
       each.add(InstanceStatus.of(instances.at(serviceIndex), instances.clock(serviceIndex)));
@@ -472,14 +489,14 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
         each,
         flows.repairs(),
         flows.arePointed(),
-        counted.received(),
+        counted.received() + fast.frames(),
         counted.sent() + framesForwarded,
         frames.framesSaved(),
-        counted.kernelDrops(),
+        counted.kernelDrops() + fast.lost(),
         framesWithoutProgram,
         frames.authenticated(),
         frames.refused(),
         cache.size(),
-        fast);
+        FastPathStatus.of(fast, fastAccess.obstacle()));
   }
 }

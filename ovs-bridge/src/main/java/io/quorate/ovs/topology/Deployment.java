@@ -44,6 +44,9 @@ public interface Deployment {
   /** The end of a switch's Paxos port where its process reads and writes frames. */
   String processInterface(String switchName);
 
+  /** The other end, which is the switch's port. */
+  String paxosInterface(String switchName);
+
   /** The ports onto which a switch's process loads an XDP cache; empty for no cache. */
   List<String> cachedInterfaces(String switchName);
 

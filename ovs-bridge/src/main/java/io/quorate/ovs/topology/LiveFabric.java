@@ -7,6 +7,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.Ipfix;
 import io.quorate.fabric.machines.Part;
+import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.openflow.OpenFlowSwitch;
 import io.quorate.openflow.Scope;
 import io.quorate.openflow.SwitchTables;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -420,6 +422,11 @@ public final class LiveFabric implements Deployment {
   @Override
   public String processInterface(String switchName) {
     return names.processInterface(switchName);
+  }
+
+  @Override
+  public String paxosInterface(String switchName) {
+    return Objects.requireNonNull(names.ports(switchName).get(FlowPlan.PAXOS_PORT));
   }
 
   @Override

@@ -1,63 +1,94 @@
 package io.quorate.ovs.xdp;
 
+import io.quorate.fabric.Host;
 import io.quorate.fabric.fastpath.Bytecode;
 import io.quorate.fabric.fastpath.LoadedProgram;
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.ovs.port.Bpf;
 import io.quorate.ovs.port.Interfaces;
+import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortException;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
-/** The fast path's program in the kernel, until this is closed or the process ends. */
+/**
+ * The fast path's program in the kernel, until this is closed or the process ends. Its memory lasts
+ * as long as the Paxos port, so that the switch's next process can finish this one's work.
+ */
 public final class KernelProgram implements LoadedProgram, AutoCloseable {
 
   private static final VarHandle LONG = ValueLayout.JAVA_LONG.varHandle();
 
-  private final Bpf bpf;
-  private final MemorySegment memory;
-  private final RingBuffer journal;
-  private final int program;
+  /** Without an answer from a run, the process yields its processor after so many tries. */
+  private static final int SPINS_MAX = 1 << 10;
 
-  KernelProgram(Bpf bpf) {
+  private final Bpf bpf;
+  private final Interfaces interfaces;
+  private final MemorySegment memory;
+  private final ByteBuffer buffer;
+  private final RingBuffer bell;
+  private final int watcher;
+  private final int switchInterface;
+  private final byte[] kick = new byte[Ethernet.HEADER_BYTES + 46];
+
+  /** By the name of each host that the program watches, the switch's interface to it. */
+  private final Map<String, Integer> ports = new HashMap<>();
+
+  private int spins;
+
+  private KernelProgram(Bpf bpf, Interfaces interfaces, String processEnd, String switchEnd) {
     this.bpf = bpf;
-    int variable = bpf.createVariable(Bytecode.MEMORY_BYTES);
+    this.interfaces = interfaces;
+    this.switchInterface = interfaces.index(switchEnd);
+    Ethernet.setType(kick, Bytecode.KICK_TYPE);
+    int port = interfaces.index(processEnd);
+    int kept = bpf.variableKeptAt(port, Bytecode.MEMORY_BYTES);
+    int variable = kept < 0 ? bpf.createVariable(Bytecode.MEMORY_BYTES) : kept;
     this.memory = bpf.share(variable, Bytecode.MEMORY_BYTES);
-    this.journal = new RingBuffer(bpf, Bytecode.JOURNAL_BYTES);
-    long[] code = Bytecode.read();
-    link(code, Bytecode.MEMORY, Assembler.MAP_VALUE, variable);
-    link(code, Bytecode.JOURNAL, Assembler.MAP_DESCRIPTOR, journal.descriptor());
-    this.program = bpf.loadXdp("quorate_phase2", code);
+    this.buffer = memory.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+    this.bell = new RingBuffer(bpf, Bpf.pageBytes());
+    prepare();
+    this.watcher = load("quorate_watch", variable, 1);
+    int program = load("quorate_fast", variable, 0);
+    if (kept < 0) {
+      bpf.keepAt(watcher, port, processEnd); // No host's reply leaves there.
+    }
+    bpf.attachTc(program, port, processEnd, true);
   }
 
-  /** Lets each load of the constant load a map instead. */
-  private static void link(long[] code, long constant, long kind, long descriptor) {
-    for (int i = 0; i < code.length; i++) {
-      if ((code[i] & 0xff) == Bytecode.LOAD_WIDE && Bytecode.constant(code, i) == constant) {
-        code[i] |= kind << 12 | descriptor << 32;
-        code[i + 1] = 0;
-      }
-    }
+  private int load(String name, int variable, long watches) {
+    long[] code = Bytecode.read();
+    Bytecode.link(code, Bytecode.MEMORY, Assembler.MAP_VALUE, variable);
+    Bytecode.link(code, Bytecode.BELL, Assembler.MAP_DESCRIPTOR, bell.descriptor());
+    Bytecode.link(code, Bytecode.WATCHES, 0, watches);
+    return bpf.loadTc(name, code, Bytecode.functions());
   }
 
   /**
-   * Puts the program onto an interface of the calling thread's network namespace, its gate shut.
+   * Puts the program onto the process's end of a Paxos port in the calling thread's network
+   * namespace, its gate shut. From then on all frames go into its journal.
    *
    * @throws PortException if the kernel refuses, or the program is not safe on this processor
    */
-  public static KernelProgram attach(String interfaceName) {
+  public static KernelProgram attach(String processEnd, String switchEnd) {
     requireOrderedGate(System.getProperty("os.arch"));
+    Interfaces interfaces = new Interfaces();
     Bpf bpf = new Bpf();
-    try (Interfaces present = new Interfaces()) {
-      KernelProgram loaded = new KernelProgram(bpf);
-      bpf.attachXdp(loaded.program, present.index(interfaceName), interfaceName);
-      return loaded;
+    try {
+      return new KernelProgram(bpf, interfaces, processEnd, switchEnd);
     } catch (PortException e) {
       bpf.close();
+      interfaces.close();
       throw e;
     }
   }
@@ -72,14 +103,62 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
     }
   }
 
-  /** Runs the program on a frame that no interface has received; see {@link Bpf#runXdp}. */
-  int run(ByteBuffer frame) {
-    return bpf.runXdp(program, frame);
+  /**
+   * Lets the program see which socket sends each of a host's replies.
+   *
+   * @throws PortException if the host is gone
+   */
+  public void watch(Host host, Path namespace) {
+    NetworkNamespace.callIn(
+        namespace,
+        () -> {
+          NetworkInterface own = interfaceOf(host);
+          bpf.attachTc(watcher, own.getIndex(), own.getName(), false);
+          return ports.put(host.name(), 0) == null;
+        });
+  }
+
+  private static NetworkInterface interfaceOf(Host host) {
+    try {
+      byte[] address = ByteBuffer.allocate(Integer.BYTES).putInt(host.ipv4()).array();
+      NetworkInterface found = NetworkInterface.getByInetAddress(InetAddress.getByAddress(address));
+      if (found == null) {
+        throw new PortException("no interface has the address of " + host.name());
+      }
+      return found;
+    } catch (IOException e) {
+      throw new PortException("cannot list the interfaces of " + host.name() + ": " + e);
+    }
+  }
+
+  /** Names the switch's interface to a host. */
+  public void connect(String host, String interfaceName) {
+    ports.computeIfPresent(host, (_, _) -> interfaces.index(interfaceName));
+  }
+
+  @Override
+  public int interfaceTo(Host host) {
+    return ports.getOrDefault(host.name(), 0);
+  }
+
+  @Override
+  public int switchInterface() {
+    return switchInterface;
   }
 
   @Override
   public ByteBuffer memory() {
-    return memory.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+    return buffer;
+  }
+
+  @Override
+  public long read(int offset) {
+    return (long) LONG.getVolatile(memory, (long) offset);
+  }
+
+  @Override
+  public void write(int offset, long value) {
+    LONG.setVolatile(memory, (long) offset, value);
   }
 
   @Override
@@ -90,35 +169,39 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
   /** A run takes microseconds, unless a real-time kernel has preempted it. */
   @Override
   public void awaitRun() {
+    if (++spins % SPINS_MAX == 0) {
+      Thread.yield();
+    }
     Thread.onSpinWait();
   }
 
   @Override
-  public byte @Nullable [] nextEntry() {
-    return journal.next();
+  public void kick() {
+    interfaces.send(switchInterface, kick, kick.length);
+    var _ = interfaces.flush();
   }
 
-  public long journalBytes() {
-    return journal.waitingBytes();
+  /** True if the program wants a turn of the process. */
+  public boolean calls() {
+    return read(CALLS) != 0;
   }
 
-  public int journalDescriptor() {
-    return journal.descriptor();
+  /** For poll(2) it is readable once the program has called a process that is asleep. */
+  public int bellDescriptor() {
+    return bell.descriptor();
   }
 
-  /**
-   * Tells the program whether an entry must wake the process, which costs an interrupt. A run that
-   * has not heard of the sleep is waited for, so that poll(2) finds its entry.
-   */
+  /** Tells the program whether a call must ring, which costs an interrupt. */
   public void setAsleep(boolean isAsleep) {
-    LONG.setVolatile(memory, (long) IS_ASLEEP, isAsleep ? 1L : 0L);
-    while (isAsleep && (long) LONG.getVolatile(memory, (long) GATE) == BUSY) {
-      awaitRun();
+    write(IS_ASLEEP, isAsleep ? 1 : 0);
+    if (!isAsleep) {
+      bell.skipAll();
     }
   }
 
   @Override
   public void close() {
     bpf.close();
+    interfaces.close();
   }
 }

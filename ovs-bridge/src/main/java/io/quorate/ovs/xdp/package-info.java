@@ -27,7 +27,7 @@
  *       which includes their own predecessors at the moment when the cache opens.
  * </ul>
  *
- * <p>{@code KernelProgram} loads the other XDP program, that of {@code fabric.fastpath}.
+ * <p>{@code KernelProgram} loads the tc program of {@code fabric.fastpath}.
  *
  * <p>Internal: may change in any version.
  */

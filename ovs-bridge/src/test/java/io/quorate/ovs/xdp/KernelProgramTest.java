@@ -1,165 +1,185 @@
 package io.quorate.ovs.xdp;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.fabric.Fabric;
-import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.fastpath.Bytecode;
+import io.quorate.fabric.fastpath.JournalEntry;
+import io.quorate.fabric.fastpath.JournalEntry.Fate;
+import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.packet.Ethernet;
-import io.quorate.fabric.plan.Addressing;
-import io.quorate.fabric.plan.Programs;
+import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.switchprogram.PaxosFrame;
-import io.quorate.fabric.switchprogram.VlanTag;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.Bpf;
+import io.quorate.ovs.port.Interfaces;
+import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.run.TestFabric;
-import io.quorate.paxos.Ballot;
-import io.quorate.paxos.Value;
-import io.quorate.paxos.message.Envelope;
+import io.quorate.ovs.switchprocess.FastPathStatus;
+import io.quorate.ovs.topology.LinkMode;
+import io.quorate.ovs.topology.Shell;
 import io.quorate.paxos.message.Message;
-import io.quorate.paxos.wire.AuthField;
+import io.quorate.paxos.wire.Decoded;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Random;
-import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The kernel and the interpreter get the same frames, and replicas repeat what they did. */
-@Live
+/** The kernel and the interpreter get the memory and the frames of a running fabric's switches. */
+@Live(openVSwitch = true)
 final class KernelProgramTest {
 
-  private static final Fabric FABRIC =
-      FabricFile.read(TestFabric.SHIPPED.resolve("wan-three-volatile.yaml"));
-  private static final int VALUE_BYTES_MAX = 1_396;
+  private static final String LOAD = "kv:askers=2,clients=2,think=5ms,bytes=%s";
+  private static final int ENTRIES = 150;
+  private static final int DAMAGED_ONE_IN = 8;
 
-  private KernelProgram kernel;
-  private TwinGroup group;
+  /** A switch's memory at two times, between which its journal has not wrapped. */
+  private record Sample(ByteBuffer before, ByteBuffer after) {}
 
-  @BeforeEach
-  void load() {
-    assumeTrue(XdpCache.obstacle().isEmpty(), XdpCache::obstacle);
-    kernel = new KernelProgram(new Bpf());
-    startGroup();
-  }
+  private record Arrival(int tag, ByteBuffer frame) {}
 
-  /** The replicas order the first request of a session themselves. */
-  private void startGroup() {
-    group = new TwinGroup(FABRIC, kernel);
-    assertThat(group.deliver(request(1, 9))).isFalse();
-    group.settle();
-  }
-
-  @AfterEach
-  void unload() {
-    if (kernel != null) {
-      kernel.close();
-    }
-  }
-
-  private static Value value(long sequence, int bytes) {
-    byte[] content = new byte[bytes];
-    new Random(sequence).nextBytes(content);
-    return Value.of(77, sequence, content);
-  }
-
-  private static byte[] request(long sequence, int bytes) {
-    Message request = new Message.Client(value(sequence, bytes));
-    return PaxosFrame.of(Addressing.ofNode(1, 1), 9, new Envelope(1, 0, 0, request));
-  }
-
-  private static byte[] proposal(long slot, int bytes) {
-    Message proposal = new Message.Accept(new Ballot(0, 1), slot, value(slot + 1, bytes), true);
-    return PaxosFrame.of(Addressing.ofNode(1, 2), 9, new Envelope(1, 1, 1, proposal));
-  }
+  private final Set<Fate> seen = EnumSet.noneOf(Fate.class);
+  private final Random random = new Random(1);
+  private int fed;
 
   @Test
-  void theProgramSendsAllFourMessagesOfASlotForValuesOfEveryLengthUpToItsLimit() {
-    for (int bytes = 0; bytes <= 1_402; bytes++) {
-      assertThat(group.deliver(request(2 + bytes, bytes))).isEqualTo(bytes <= VALUE_BYTES_MAX);
-      group.settle();
-    }
-
-    assertThat(group.members).map(each -> each.replica.nextSlot()).containsOnly(1_404L);
-    assertThat(group.members)
-        .map(each -> each.fast.framesAhead())
-        .containsExactly(2 * 1_397L, 1_397L, 1_397L);
-  }
-
-  @Test
-  void aRetryAnEarlyRequestAndOneThatOverlapsAreLeftToTheReplica() {
-    TwinProgram leader = group.members.getFirst().program;
-
-    assertThat(LongStream.of(1, 3, 2, 2, 3))
-        .map(each -> leader.run(VlanTag.tagged(request(each, 9), Programs.ON_CLIENT)) != null)
-        .containsExactly(false, false, true, false, false);
-  }
-
-  @Test
-  void aRequestThatIsCutPaddedDamagedOrMeantForAnotherProgramPassesUnchanged() {
-    TwinProgram leader = group.members.getFirst().program;
-    byte[] intact = VlanTag.tagged(request(2, 21), Programs.ON_CLIENT);
-
-    for (int length = Ethernet.HEADER_BYTES; length < 1_600; length++) {
-      if (length != intact.length) {
-        assertThat(leader.run(Arrays.copyOf(intact, length))).as("%d bytes", length).isNull();
+  void bothSendTheSameFramesAndLeaveTheSameMemory() throws IOException {
+    try (TestFabric fabric = new TestFabric("wan-three-fast.yaml", LinkMode.DIRECT)) {
+      String obstacle = FastPathStatus.of(fabric.processes.answering().values()).obstacle();
+      assumeTrue(obstacle.isEmpty(), obstacle);
+      String namespace = "qt" + ProcessHandle.current().pid();
+      Shell shell = new Shell(fabric.live.runDirectory());
+      shell.run("ip", "netns", "add", namespace);
+      try {
+        shell.run("ip", "netns", "exec", namespace, "sh", "-ec", pairs());
+        Patience.until(
+            "the program has not taken every kind of step",
+            () -> {
+              samples(fabric).forEach(each -> compare(namespace, each));
+              return seen.size() == Fate.values().length && fed > 0;
+            });
+      } finally {
+        shell.run("ip", "netns", "delete", namespace);
       }
     }
-    for (int bit = 8 * 12; bit < 8 * intact.length; bit++) {
-      assertThat(leader.run(flipped(intact, bit))).as("bit %d", bit).isNull();
-    }
-    assertThat(leader.run(request(2, 21))).as("without a tag").isNull();
-    assertThat(leader.run(intact)).isNotNull();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void theReplicaAgreesWithTheProgramWhicheverBitOfAValidHeaderDiffers(boolean isRequest) {
-    int header = Ethernet.HEADER_BYTES;
-    int taken = 0;
-    for (int bit = 8 * header; bit < 8 * (header + 60); bit++) {
-      startGroup();
-      byte[] frame = flipped(isRequest ? request(2, 9) : proposal(1, 9), bit);
-      if (AuthField.messageEnd(frame, header, frame.length) > 0) {
-        AuthField.put(Ethernet.type(frame), frame, header, AuthField.get(frame, header));
+  private static String pairs() {
+    return """
+    sysctl -qw net.ipv6.conf.default.disable_ipv6=1
+    ip link add name process type veth peer name switch
+    ip link add name port type veth peer name host
+    for each in process switch port host; do ip link set dev $each up; done
+    until [ "$(ip link | grep -c 'state UP')" = 4 ]; do sleep 0.05; done
+    """;
+  }
+
+  private List<Sample> samples(TestFabric fabric) {
+    String workload = LOAD.formatted(random.nextInt(500));
+    CompletableFuture<?> load =
+        CompletableFuture.runAsync(() -> {
+          try {
+            var _ = fabric.run(Duration.ofSeconds(2), FaultSchedule.NONE, workload);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+    long slot = fabric.nextSlot("S1");
+    Patience.until("no load", () -> load.isDone() || fabric.nextSlot("S1") > slot + 100);
+    List<Sample> samples =
+        List.of("WAN0", "S1", "S2").stream().map(each -> sample(fabric, each, load)).toList();
+    load.join();
+    return samples;
+  }
+
+  private static Sample sample(TestFabric fabric, String switchName, CompletableFuture<?> load) {
+    return NetworkNamespace.callIn(
+        fabric.live.switchNamespace(),
+        () -> {
+          try (Bpf bpf = new Bpf();
+              Interfaces present = new Interfaces()) {
+            int port = present.index(fabric.live.processInterface(switchName));
+            int variable = bpf.variableKeptAt(port, Bytecode.MEMORY_BYTES);
+            ByteBuffer live =
+                bpf.share(variable, Bytecode.MEMORY_BYTES)
+                    .asByteBuffer()
+                    .order(ByteOrder.LITTLE_ENDIAN);
+            ByteBuffer before = copy(live);
+            long end = before.getLong(TwinProgram.NEXT) + ENTRIES;
+            Patience.until(
+                "no frames", () -> load.isDone() || live.getLong(TwinProgram.NEXT) > end);
+            return new Sample(before, copy(live));
+          }
+        });
+  }
+
+  private static ByteBuffer copy(ByteBuffer of) {
+    return ByteBuffer.allocate(of.capacity())
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .put(0, of, 0, of.capacity());
+  }
+
+  private void compare(String namespace, Sample sample) {
+    fed +=
+        NetworkNamespace.callIn(
+            NetworkNamespace.named(namespace),
+            () -> {
+              try (TwinProgram twin = new TwinProgram()) {
+                twin.load(sample.after());
+                List<Arrival> arrivals =
+                    arrivals(twin.journal(), sample.before().getLong(TwinProgram.NEXT));
+                twin.load(sample.before());
+                arrivals.forEach(each -> seen.add(twin.run(each.tag(), each.frame().array())));
+                for (Arrival each : arrivals) {
+                  if (random.nextInt(DAMAGED_ONE_IN) == 0) {
+                    twin.load(sample.before());
+                    var _ = twin.run(each.tag(), damaged(each.frame().array()));
+                  }
+                }
+                return twin.fed;
+              }
+            });
+  }
+
+  private static List<Arrival> arrivals(JournalEntry entry, long from) {
+    List<Arrival> arrivals = new ArrayList<>();
+    for (long index = from; index < from + ENTRIES && entry.turnTo(index); index++) {
+      if (entry.tag() < 1 << 12) {
+        byte[] frame = entry.fate() == Fate.STAMPED ? unwrapped(entry.frame()) : entry.frame();
+        arrivals.add(new Arrival(entry.tag(), ByteBuffer.wrap(frame)));
       }
-
-      taken += group.deliver(frame) ? 1 : 0;
-
-      assertThatCode(() -> group.members.forEach(each -> each.fast.shut()))
-          .as("bit %d", bit)
-          .doesNotThrowAnyException();
     }
-    assertThat(taken)
-        .as("the code, and a proposal's session and sequence")
-        .isEqualTo(isRequest ? 64 : 192);
+    return arrivals;
   }
 
-  private static byte[] flipped(byte[] frame, int bit) {
+  /** The client's packet, from the CLIENT that has replaced it in the journal. */
+  private static byte[] unwrapped(byte[] stamped) {
+    Message message = ((Decoded.Frame) PaxosFrame.read(stamped)).envelope().message();
+    byte[] packet = ((Message.Client) message).value().bytes();
+    byte[] frame = new byte[Ethernet.HEADER_BYTES + packet.length];
+    Ethernet.setType(frame, Ethernet.TYPE_IPV4);
+    System.arraycopy(packet, 0, frame, Ethernet.HEADER_BYTES, packet.length);
+    int identification = ByteBuffer.wrap(stamped).getChar(stamped.length - Short.BYTES);
+    Ipv4.setIdentification(frame, Ethernet.HEADER_BYTES, identification, false);
+    return frame;
+  }
+
+  /** Cut, padded, or with a flipped bit behind the EtherType. */
+  private byte[] damaged(byte[] frame) {
+    if (random.nextBoolean()) {
+      return Arrays.copyOf(frame, random.nextInt(Ethernet.HEADER_BYTES + 6, 1_501));
+    }
     byte[] copy = frame.clone();
-    copy[bit / 8] ^= (byte) (1 << (bit % 8));
+    copy[random.nextInt(Ethernet.HEADER_BYTES, copy.length)] ^= (byte) (1 << random.nextInt(8));
     return copy;
-  }
-
-  @Test
-  void aFollowerWhoseProcessHasStoppedVotesSixtyFourTimesAndItsJournalHoldsThemAll() {
-    kernel.memory().put(group.members.get(1).program.memory().array());
-    ByteBuffer buffer = ByteBuffer.allocateDirect(2_048);
-
-    for (int slot = 1; slot < 200; slot++) {
-      byte[] frame = VlanTag.tagged(proposal(slot, VALUE_BYTES_MAX), Programs.ON_ACCEPT);
-      assertThat(kernel.run(buffer.clear().put(frame).flip()))
-          .isEqualTo(slot <= 64 ? TwinProgram.XDP_TX : TwinProgram.XDP_PASS);
-    }
-
-    int entries = 0;
-    while (kernel.nextEntry() != null) {
-      entries++;
-    }
-    assertThat(entries).isEqualTo(64);
   }
 }

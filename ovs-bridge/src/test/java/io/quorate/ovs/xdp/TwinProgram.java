@@ -1,67 +1,131 @@
 package io.quorate.ovs.xdp;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
+import io.quorate.fabric.fastpath.Bytecode;
+import io.quorate.fabric.fastpath.JournalEntry;
 import io.quorate.fabric.fastpath.LoadedProgram;
+import io.quorate.fabric.switchprogram.VlanTag;
+import io.quorate.fixture.Patience;
+import io.quorate.ovs.port.Affinity;
+import io.quorate.ovs.port.FrameHandler;
+import io.quorate.ovs.port.Interfaces;
+import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.port.PortOptions;
+import io.quorate.ovs.port.RawPort;
+import io.quorate.ovs.port.RawPorts;
 import io.quorate.sim.bpf.InterpretedProgram;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import org.jspecify.annotations.Nullable;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
 
-/** Runs each frame in the interpreter and in the kernel, and fails if the two differ in any way. */
-final class TwinProgram implements LoadedProgram {
+/**
+ * Runs each frame in the interpreter and in the kernel, and fails if the two differ in any way. It
+ * needs the veth pairs {@code process}-{@code switch} and {@code port}-{@code host}, and keeps its
+ * thread on one processor.
+ */
+final class TwinProgram implements InterpretedProgram.Kernel, AutoCloseable {
 
-  static final int XDP_PASS = 2;
-  static final int XDP_TX = 3;
+  // Offsets of memory.h: words, and the first host's.
+  static final int HEAD = 8;
+  static final int NEXT = 16;
+  private static final int TAIL = 24;
+  private static final int DUTIES = 64;
+  private static final int SWITCH_INTERFACE = 88;
+  private static final int INTERFACE = 1_232;
+  private static final int UNTIL_NS = 1_240;
 
-  private final InterpretedProgram interpreted = new InterpretedProgram(() -> fail("no run"), true);
-  private final ArrayDeque<byte[]> journal = new ArrayDeque<>();
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(2_048);
-  private final KernelProgram kernel;
+  private final KernelProgram kernel = KernelProgram.attach("process", "switch");
+  private final Interfaces interfaces = new Interfaces();
+  private final RawPort intoSwitch = RawPorts.open(PortKind.FFM, "switch", PortOptions.defaults());
+  private final RawPort atHost = RawPorts.open(PortKind.FFM, "host", PortOptions.defaults());
+  private final List<String> forSwitch = new ArrayList<>();
+  private final List<String> forHost = new ArrayList<>();
+  private final int processor = Affinity.allowed()[0];
+  private final ByteBuffer memory =
+      ByteBuffer.allocate(Bytecode.MEMORY_BYTES).order(ByteOrder.LITTLE_ENDIAN);
 
-  TwinProgram(KernelProgram kernel) {
-    this.kernel = kernel;
+  /** How many frames the program has sent to the host. */
+  int fed;
+
+  private long duties;
+
+  TwinProgram() {
+    assertThat(Affinity.keepOn(processor)).isTrue();
   }
 
-  /** The frame that is sent; null if this one passes. */
-  byte @Nullable [] run(byte[] tagged) {
-    kernel.memory().put(memory().array());
-    int verdict = kernel.run(buffer.clear().put(tagged).flip());
-    InterpretedProgram.Run run = interpreted.begin(tagged.clone(), Integer.MAX_VALUE);
-    assertThat(run.proceed(100_000)).isTrue();
+  /** Both begin with this memory of a live switch, its gate open and its journal taken. */
+  void load(ByteBuffer live) {
+    memory.put(0, live, 0, live.capacity());
+    duties = memory.getLong(DUTIES);
+    long next = memory.getLong(NEXT);
+    memory.putLong(LoadedProgram.GATE, LoadedProgram.OPEN).putLong(HEAD, next).putLong(TAIL, next);
+    memory.putLong(SWITCH_INTERFACE, interfaces.index("switch"));
+    memory.putLong(INTERFACE, interfaces.index("port")).putLong(UNTIL_NS, Long.MAX_VALUE);
+    memory.putLong(LoadedProgram.IS_ASLEEP, 0);
+    kernel.memory().put(0, memory, 0, memory.capacity());
+  }
 
-    byte[] entry = interpreted.nextEntry();
-    assertThat(verdict).isEqualTo(run.sends() ? XDP_TX : XDP_PASS);
-    assertThat(buffer).isEqualTo(ByteBuffer.wrap(run.frame()));
-    assertThat(kernel.memory().mismatch(memory())).isNegative();
-    assertThat(kernel.nextEntry()).isEqualTo(entry);
-    assertThat(entry != null).isEqualTo(run.sends());
-    if (entry == null) {
-      assertThat(run.frame()).isEqualTo(tagged);
-      return null;
-    }
-    journal.add(entry);
-    return run.frame();
+  /** The entries of the loaded memory. */
+  JournalEntry journal() {
+    return new JournalEntry(kernel);
+  }
+
+  JournalEntry.Fate run(int tag, byte[] frame) {
+    long index = memory.getLong(HEAD);
+    // A copy of live memory is torn, so that the first frames may end a duty.
+    memory.putLong(DUTIES, duties);
+    kernel.write(DUTIES, duties);
+    assertThat(InterpretedProgram.onPort(memory, this, processor, tag, frame).proceed(1 << 24))
+        .isTrue();
+    byte[] tagged = VlanTag.tagged(frame, tag);
+    interfaces.send(interfaces.index("switch"), tagged, tagged.length);
+    assertThat(interfaces.flush()).isZero();
+
+    assertThat(receive(intoSwitch, forSwitch.size())).isEqualTo(forSwitch);
+    assertThat(receive(atHost, forHost.size())).isEqualTo(forHost);
+    Patience.until(
+        "the kernel's memory differs from the interpreter's",
+        () -> kernel.memory().mismatch(memory) < 0);
+    forSwitch.clear();
+    forHost.clear();
+    JournalEntry entry = journal();
+    assertThat(entry.turnTo(index)).isTrue();
+    return entry.fate();
+  }
+
+  private static List<String> receive(RawPort port, int count) {
+    List<String> frames = new ArrayList<>();
+    Patience.until(
+        "the kernel has sent fewer frames",
+        () -> {
+          port.receive(
+              0,
+              (bytes, offset, length, _) ->
+                  frames.add(HexFormat.of().formatHex(FrameHandler.copy(bytes, offset, length))));
+          return frames.size() >= count;
+        });
+    return frames;
   }
 
   @Override
-  public ByteBuffer memory() {
-    return interpreted.memory();
+  public long nowNs() {
+    return 0;
   }
 
   @Override
-  public boolean moveGate(long from, long to) {
-    return interpreted.moveGate(from, to);
+  public boolean send(int interfaceIndex, boolean isIngress, byte[] frame) {
+    fed += isIngress ? 0 : 1;
+    return (isIngress ? forSwitch : forHost).add(HexFormat.of().formatHex(frame));
   }
 
   @Override
-  public void awaitRun() {
-    interpreted.awaitRun();
-  }
-
-  @Override
-  public byte @Nullable [] nextEntry() {
-    return journal.poll();
+  public void close() {
+    intoSwitch.close();
+    atHost.close();
+    interfaces.close();
+    kernel.close();
   }
 }

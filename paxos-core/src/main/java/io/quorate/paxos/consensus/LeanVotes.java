@@ -92,15 +92,9 @@ public final class LeanVotes {
    * True if a follower needs a third vote, or if the other followers are a quorum, from which it
    * learns while it is cut off from the leader.
    */
-  private boolean followersNeedEachOther(long slot) {
+  public boolean followersNeedEachOther(long slot) {
     Quorums quorums = configurations.epochAt(slot).configuration().quorums();
     return quorums.phase2() > 2 || quorums.members() - 2 >= quorums.phase2();
-  }
-
-  /** True if a follower's vote for a lean proposal is sent to nobody else. */
-  public boolean goesToLeaderAlone(long slot) {
-    int acceptors = configurations.epochAt(slot).configuration().quorums().members();
-    return !followersNeedEachOther(slot) && activeMembers.audience().size() < acceptors;
   }
 
   /** Sends this member's vote for a lean proposal to those who need it. */

@@ -141,4 +141,16 @@ public final class Learner {
     }
     return value;
   }
+
+  /**
+   * True if a vote of a higher ballot is counted for an open slot, which no lower vote replaces.
+   */
+  public boolean hasCountedAbove(Ballot ballot) {
+    for (long slot = nextSlot; slot < decisions.end(); slot++) {
+      if (decisions.ballot(slot) > ballot.packed()) {
+        return true;
+      }
+    }
+    return false;
+  }
 }

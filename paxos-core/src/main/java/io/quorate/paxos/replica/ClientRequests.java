@@ -17,6 +17,7 @@ import io.quorate.paxos.state.AppliedState;
 import io.quorate.paxos.state.ClientReplies;
 import io.quorate.paxos.state.Counts;
 import io.quorate.paxos.state.EffectSink;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of clients, up to the point where the {@link Proposer} gives them a slot. A request
@@ -83,6 +84,22 @@ final class ClientRequests {
         }
       }
     }
+  }
+
+  /** Proposes the queued requests without waiting for full batches, and then a value, if any. */
+  void proposeAtOnce(@Nullable Value value, EffectSink out) {
+    Leader leader = leadership.leader();
+    while (leader != null && mayProposeQueued(leader, out)) {
+      proposer.proposeNext(leader, requestQueue.next(), out);
+    }
+    if (leader != null && value != null && proposer.opensNextSlot(leader, out)) {
+      leader.pendingRequests().add(value);
+      proposer.proposeNext(leader, value, out);
+    }
+  }
+
+  boolean hasQueued() {
+    return !requestQueue.isEmpty();
   }
 
   /** Proposes a request, queues it, or refuses it if the queue is full. */

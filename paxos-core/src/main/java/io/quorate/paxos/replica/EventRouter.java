@@ -89,6 +89,20 @@ public final class EventRouter {
     }
   }
 
+  /** A step in which a leader proposes its queued requests and then this one, unchecked. */
+  public void proposeAtOnce(@Nullable Value value, EffectSink out) {
+    parts.requests.proposeAtOnce(value, out);
+    parts.delivery.deliver(out);
+    if (mayWait) {
+      conclude(out);
+    }
+  }
+
+  /** True if a client's request waits for a slot. */
+  public boolean hasQueued() {
+    return parts.requests.hasQueued();
+  }
+
   /** A step with any other event. */
   public void step(Event event, EffectSink out) {
     mayWait = true;

@@ -1,44 +1,53 @@
 package io.quorate.fabric.fastpath;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
+import io.quorate.fabric.fastpath.JournalEntry.Fate;
+import io.quorate.fabric.fastpath.SharedMemory.Template;
+import io.quorate.fabric.fastpath.SharedMemory.Word;
 import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.switchprogram.RecentPackets;
+import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.SessionId;
-import io.quorate.fabric.time.SpinPolicy;
+import io.quorate.hosts.ServiceHosts;
+import io.quorate.hosts.log.OrderedPackets;
+import io.quorate.hosts.votes.ReplyVotes;
 import io.quorate.paxos.Durability;
+import io.quorate.paxos.Effect;
 import io.quorate.paxos.Replica;
-import io.quorate.paxos.Routine;
 import io.quorate.paxos.Value;
-import io.quorate.paxos.wire.Decoded;
+import io.quorate.paxos.message.Envelope;
+import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.EtherType;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a program run ahead of one replica. While the gate is open, the program answers routine
- * frames by terms that the replica has given, and writes them into a journal. Before any other
- * event the gate is shut, and the replica repeats the journal. So the replica sees one order of
- * events, and has sent in it all that the program sent.
+ * Lets a program run ahead of one service's process. While the gate is open, the program carries
+ * out routine frames by terms that the process has given, and notes that in a journal. Before any
+ * other event the process holds the gate, and repeats the journal. So the replica, the feeds and
+ * the polls see one order of events, and have sent in it all that the program sent. At the end of
+ * its turn the process writes new terms, and the program goes on with the frames that have waited.
  *
  * <p>Say a follower's program votes for slot 7 while its process reads a PREPARE. Either the run
- * has entered the gate: then {@link #shut} waits for it, the replica repeats the vote, and the
- * PROMISE reports it. Or it has not: then the ACCEPT passes to the process, which refuses it.
+ * has entered the gate: then {@link #hold} waits for it, the replica repeats the vote, and the
+ * PROMISE reports it. Or it has not: then the ACCEPT waits for terms that no longer allow a vote.
  *
  * <p>Does no I/O; not thread-safe.
  */
 public final class FastPath {
 
-  /** A follower whose process has stopped casts at most so many votes. */
-  static final int AHEAD_SLOTS_MAX = 64;
+  /** The process takes the journal this often while nobody waits for it. */
+  private static final long BULK_NS = 2_000_000;
 
-  /** A follower on the same machine votes sooner. For any other, the process sends the copies. */
-  private static final long HOLD_NS = 25_000;
-
-  /** How long the gate stays shut after requests have overlapped, so that they share frames. */
-  private static final long REST_NS = 2_000_000;
+  /** After so long without a frame, the process sleeps until the program calls. */
+  private static final long IDLE_NS = 100_000_000;
 
   /** Carries out what the fast path decides. */
   public interface Driver {
@@ -46,227 +55,359 @@ public final class FastPath {
     /** The time of the latest input. */
     long nowNs();
 
-    /** Runs a switch program on a frame of the journal, as if that arrived now. */
-    void repeat(int program, byte[] frame);
+    /** Runs a switch program on a frame that came with no tag, or that the program has taken. */
+    void run(int program, byte[] frame);
 
-    /** Sends a frame that {@link #takes} has held back. */
-    void send(byte[] frame);
+    /** Handles a frame that came with this tag, which is -1 if there was none. */
+    void read(int tag, byte[] frame);
+
+    /** True while the edge sends requests to another address than the leader's. */
+    boolean isDetour();
   }
 
-  private final Replica replica;
-  private final Routine routine;
+  /**
+   * What the program runs ahead of.
+   *
+   * @param fabric with this service only
+   * @param replica null if the switch is no member
+   * @param hosts null for a state machine
+   */
+  public record Parts(
+      Fabric fabric,
+      int valueBytesMax,
+      @Nullable Replica replica,
+      @Nullable ServiceHosts hosts,
+      IntFunction<@Nullable RecentPackets> recentPackets,
+      Registers registers) {}
+
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Left(int tag, byte[] frame) {}
+
+  private final Parts parts;
   private final LoadedProgram program;
   private final SharedMemory memory;
+  private final JournalEntry entry;
   private final Driver driver;
-  private final boolean feedsHosts;
+  private final SessionCache sessions;
+  private final @Nullable PaxosTerms paxos;
+  private final @Nullable EdgeTerms edge;
+  private final @Nullable HostTerms hosts;
+  private final long bulkNs;
+  private final long firstTaken;
+  private final long firstLost;
+  private final ArrayDeque<Left> left = new ArrayDeque<>();
 
-  /** Ticks that were slept through follow the journal, and must not make up an election timeout. */
-  private final long sleepNsMax;
+  private long gate = LoadedProgram.SHUT;
 
-  /** Backs off from waiting for the first vote, whose follower may be distant or dead. */
-  private final SpinPolicy holds = new SpinPolicy();
+  /** The index of the journal's first entry that the process has not taken. */
+  private long taken;
 
-  /** A proposal's copies for the other followers, which the program sends as votes come back. */
-  private final List<byte[]> held = new ArrayList<>();
-
-  /** The entry that the replica is repeating. */
-  private @Nullable JournalEntry repeating;
-
+  private Fate repeating = Fate.LEFT;
   private boolean isConfirmed;
-  private boolean isOpen;
-  private boolean areTermsStale = true;
-  private boolean isUrgent;
-  private boolean awaitsVote;
-  private long holdEndNs;
-  private long restEndNs;
-  private long evictions;
-  private long frames;
-  private long framesAhead;
+  private long activeNs;
+  private long requests;
+  private long ordered;
+  private long answered;
 
-  /** {@code fabric} has the replica's service only. The gate is shut at first. */
-  public FastPath(Fabric fabric, Replica replica, LoadedProgram program, Driver driver) {
-    this.replica = replica;
-    this.sleepNsMax = fabric.group().electionTicksMin() * fabric.group().tickNs() / 2;
-    this.restEndNs = driver.nowNs();
-    this.routine = new Routine(replica);
+  /** Takes over what the program has done for a former process. The gate is shut at first. */
+  public FastPath(Parts parts, LoadedProgram program, Driver driver) {
+    this.parts = parts;
     this.program = program;
-    this.memory = new SharedMemory(program.memory(), replica.config().limits().valueBytesMax());
     this.driver = driver;
-    this.feedsHosts = fabric.service().delivery() == Service.Delivery.PACKETS;
+    this.memory = new SharedMemory(program);
+    this.entry = new JournalEntry(program);
+    PaxosGroup group = parts.fabric().group();
+    this.bulkNs = Math.min(BULK_NS, group.electionTicksMin() * group.tickNs() / 2);
+    this.activeNs = driver.nowNs() - IDLE_NS;
+    PaxosTerms.Use use =
+        parts.hosts() == null
+            ? PaxosTerms.Use.MACHINE
+            : parts.hosts().site().isStepped ? PaxosTerms.Use.STEPS : PaxosTerms.Use.PACKETS;
+    ServiceHosts side = use == PaxosTerms.Use.PACKETS ? parts.hosts() : null;
+    OrderedPackets packets = side == null ? null : side.packets();
+    this.hosts =
+        side == null || packets == null ? null : new HostTerms(side, packets, memory, program);
+    inherit();
+    this.sessions = new SessionCache(memory);
+    this.edge =
+        side == null
+            ? null
+            : new EdgeTerms(side.site(), side.votes(), parts.recentPackets(), memory);
+    Replica replica = parts.replica();
+    this.paxos =
+        replica == null || group.durability() == Durability.DURABLE
+            ? null
+            : new PaxosTerms(replica, memory, sessions, use, driver.nowNs());
+    begin();
+    this.firstTaken = taken;
+    this.firstLost = memory.get(Word.LOST);
   }
 
-  /** Why the group of a fabric with one service has no fast path; empty if it may have one. */
-  public static String obstacle(Fabric fabric) {
-    if (fabric.group().durability() == Durability.DURABLE) {
-      return "a durable member's vote waits for its disk";
-    }
+  /** Why a fabric with one service has no fast path; empty if it may have one. */
+  public static String obstacle(Fabric fabric, boolean isDeterministic) {
     int others = fabric.group().members().size() - 1;
-    return others < 2 || others > SharedMemory.RECEIVERS_MAX
-        ? "it is for groups of 3 to " + (SharedMemory.RECEIVERS_MAX + 1) + " members"
+    if (others < 2 || others > SharedMemory.PEERS_MAX) {
+      return "it is for groups of 3 to " + (SharedMemory.PEERS_MAX + 1) + " members";
+    }
+    if (Ethernet.HEADER_BYTES + Ethernet.TAG_BYTES + fabric.mtuBytes() > Bytecode.FRAME_BYTES_MAX) {
+      return "it is for an MTU of up to 1,500 bytes";
+    }
+    return fabric.group().durability() == Durability.DURABLE
+            && (isDeterministic || fabric.service().delivery() != Service.Delivery.PACKETS)
+        ? "a durable member's vote waits for its disk"
         : "";
+  }
+
+  // ---------------------------------------------------------------- the start
+
+  /** A process that has died may have left requests, replies and answers that no file has. */
+  private void inherit() {
+    seize(LoadedProgram.SHUT);
+    ServiceHosts side = parts.hosts();
+    if (memory.get(Word.GENERATION) == 0) {
+      writeOff(parts.registers(), side);
+    } else if (side != null && Registers.isProgramAhead(parts.registers())) {
+      side.votes().mark.inherit(memory.get(Word.ANSWERED_BELOW));
+      if (hosts != null) {
+        Registers.serveBelow(parts.registers(), hosts.inheritRequests());
+        repeatReplies(memory.get(Word.TAIL), entry.next());
+        hosts.settleHosts();
+      }
+    }
+  }
+
+  /** For a process that cannot read what a program has done for its predecessor. */
+  public static void writeOff(Registers registers, @Nullable ServiceHosts hosts) {
+    if (hosts != null && Registers.isProgramAhead(registers)) {
+      hosts.distrust();
+    }
+    Registers.setProgramAhead(registers, false);
+  }
+
+  private void begin() {
+    Fabric fabric = parts.fabric();
+    int group = fabric.group().id();
+    memory.put(Word.DUTIES, 0);
+    memory.put(Word.CALLS_AT_DECISION, 0);
+    memory.put(Word.SWITCH_INTERFACE, program.switchInterface());
+    memory.put(Word.GROUP, Short.toUnsignedLong(SharedMemory.bigEndian(group)));
+    memory.put(Word.VALUE_MAX, parts.valueBytesMax());
+    Value empty = Value.of(0, 0, new byte[0]);
+    memory.putTemplate(
+        Template.CLIENT,
+        PaxosFrame.of(
+            Addressing.ofLeader(group),
+            fabric.service().mac(),
+            new Envelope(group, 0, 0, new Message.Client(empty))));
+    memory.putTemplate(Template.VOTE, new Envelope(group, 0, 0, new Message.Reply(empty)));
+    for (int tag = 0; tag < SharedMemory.TAGS; tag++) {
+      memory.putProgram(tag, 0);
+    }
+    if (hosts != null) {
+      hosts.begin();
+    }
+    Registers.setProgramAhead(parts.registers(), false);
+    for (taken = entry.next(); entry.turnTo(taken); ) {
+      taken++; // These frames came while no process ran, and their tags may mean something else.
+    }
+    memory.publish(Word.NEXT, taken);
+    memory.publish(Word.TAIL, taken);
   }
 
   // ---------------------------------------------------------------- before a step
 
-  /** Call it before a switch program runs on a frame that came from the port with this VLAN tag. */
+  /** Call it before a switch program runs on a frame that came with this VLAN tag; 0 for none. */
   public void beforeFrame(int switchProgram, int tag, byte[] frame) {
-    if (switchProgram > Programs.ON_CONTROL || isSpareVote(frame)) {
-      return;
+    hold();
+    if (tag > 0) {
+      memory.putProgram(tag, switchProgram);
     }
-    shut();
-    if (switchProgram != Programs.ON_CONTROL) {
-      memory.putTag(switchProgram, tag);
+    if (switchProgram == Programs.INGRESS && Ethernet.type(frame) == EtherType.REFUSAL.code()) {
+      sessions.clear(); // The edge may begin a session anew.
     }
-  }
-
-  /** The last vote tends to arrive together with the next request, which needs the gate open. */
-  private boolean isSpareVote(byte[] frame) {
-    return isOpen
-        && Ethernet.type(frame) == EtherType.LEARN.code()
-        && PaxosFrame.read(frame) instanceof Decoded.Frame read
-        && routine.isSpareVote(read.envelope());
-  }
-
-  /** Call it before any other event of the replica. */
-  public void shut() {
-    areTermsStale = true;
-    if (isOpen) {
-      takeGate();
-      catchUp();
-      held.forEach(driver::send);
-      held.clear();
-    }
-  }
-
-  private void takeGate() {
-    while (isOpen && !program.moveGate(LoadedProgram.OPEN, LoadedProgram.SHUT)) {
-      program.awaitRun();
-    }
-    isOpen = false;
   }
 
   /**
-   * Has the replica repeat the journal.
+   * Call it before any other event. It keeps the gate until {@link #release}.
    *
-   * @throws IllegalStateException if it does not send what the program has sent; stop the member
+   * @throws IllegalStateException if the program has done what the process would not; stop it
    */
-  public void catchUp() {
-    for (byte[] bytes = program.nextEntry(); bytes != null; bytes = program.nextEntry()) {
-      JournalEntry entry = new JournalEntry(bytes);
-      repeating = entry;
-      isConfirmed = held.removeIf(entry::hasSent);
-      driver.repeat(entry.program(), entry.cause());
-      repeating = null;
-      if (!isConfirmed) {
-        takeGate();
-        throw new IllegalStateException(
-            "the fast path and the replica differ on " + PaxosFrame.read(entry.cause()));
-      }
-      areTermsStale = true;
-      framesAhead++;
-      if (entry.program() == Programs.ON_CLIENT) {
-        awaitsVote = program.savesTime() && holds.shouldSpin();
-      }
-      holdEndNs = driver.nowNs() + (awaitsVote ? HOLD_NS : 0);
+  public void hold() {
+    if (gate != LoadedProgram.OPEN) {
+      return;
+    }
+    catchUp(); // The program goes on meanwhile.
+    seize(LoadedProgram.HELD);
+    catchUp();
+    if (paxos != null) {
+      paxos.check();
+    }
+    if (hosts != null) {
+      hosts.settle();
     }
   }
 
-  // ---------------------------------------------------------------- the replica's effects
+  private void seize(long state) {
+    program.seizeGate(state);
+    gate = state;
+  }
+
+  private void catchUp() {
+    long from = taken;
+    for (long end = entry.next(); taken < end; taken++) {
+      var _ = entry.turnTo(taken);
+      repeat(entry.fate());
+    }
+    if (hosts != null && taken > from) {
+      hosts.flush();
+      repeatReplies(from, taken);
+    }
+  }
+
+  private void repeatReplies(long from, long end) {
+    for (long index = from; index < end; index++) {
+      if (entry.turnTo(index) && entry.fate() == Fate.REPLIED) {
+        Objects.requireNonNull(hosts).repeatReply(entry);
+      }
+    }
+  }
+
+  private void repeat(Fate fate) {
+    repeating = fate;
+    switch (fate) {
+      case LEFT -> left.add(new Left(entry.tag(), entry.frame()));
+      case DROPPED, REPLIED -> {}
+      case STAMPED -> driver.run(Programs.STAMPED, entry.frame());
+      case PROPOSED -> confirm(Programs.PROPOSED);
+      case VOTED -> confirm(Programs.ON_ACCEPT);
+      case LEARNED -> driver.run(Programs.ON_LEARN, entry.frame());
+      case COUNTED, ANSWERED -> count(fate == Fate.ANSWERED);
+    }
+    repeating = Fate.LEFT;
+    ordered += fate == Fate.PROPOSED ? 1 : 0;
+    activeNs = fate == Fate.LEFT || fate == Fate.DROPPED ? activeNs : driver.nowNs();
+  }
+
+  private void confirm(int switchProgram) {
+    isConfirmed = false;
+    driver.run(switchProgram, entry.frame());
+    if (!isConfirmed) {
+      seize(LoadedProgram.SHUT);
+      throw new IllegalStateException(
+          "the fast path and the replica differ on " + PaxosFrame.read(entry.frame()));
+    }
+  }
+
+  private void count(boolean hasAnswered) {
+    ReplyVotes votes = Objects.requireNonNull(edge).votes;
+    byte[] frame = entry.frame();
+    votes.repeat(hasAnswered, () -> driver.run(Programs.CONSOLIDATE, frame));
+    answered += hasAnswered ? 1 : 0;
+  }
+
+  /** Holds the gate, and has the driver handle the frames that the program has left. */
+  public void readJournal() {
+    memory.publish(Word.CALLS, 0);
+    hold();
+    // A process that uses the values must run anyway, and is quicker than a kick.
+    if (gate == LoadedProgram.SHUT || edge == null) {
+      for (; entry.turnTo(taken); taken++) {
+        left.add(new Left(entry.tag(), entry.frame()));
+      }
+      memory.publish(Word.NEXT, taken);
+    }
+    for (Left each = left.poll(); each != null; each = left.poll()) {
+      if (each.tag() == JournalEntry.OWN_NOTE) {
+        driver.run(Programs.CONSOLIDATE, each.frame());
+      } else if (each.tag() != JournalEntry.KICK) {
+        driver.read(each.tag() < SharedMemory.TAGS ? each.tag() : -1, each.frame());
+      }
+    }
+  }
+
+  // ---------------------------------------------------------------- the process's effects
 
   /** Call it with each frame that is emitted. If it returns true, do not send the frame. */
-  public boolean takes(byte[] frame) {
-    int type = Ethernet.type(frame);
-    if (type != EtherType.ACCEPT.code() && type != EtherType.LEARN.code()) {
-      return false;
-    }
-    frames++;
-    JournalEntry entry = repeating;
-    if (entry == null || !entry.hasMessageOf(frame)) {
-      return false;
-    }
-    if (entry.hasSent(frame)) {
-      isConfirmed = true;
-      return true;
-    }
-    return type == EtherType.ACCEPT.code() && held.add(frame);
+  public boolean hasSent(byte[] frame) {
+    EtherType type = repeating == Fate.PROPOSED ? EtherType.ACCEPT : EtherType.LEARN;
+    boolean hasSent =
+        (repeating == Fate.PROPOSED || repeating == Fate.VOTED)
+            && Ethernet.type(frame) == type.code()
+            && entry.hasSent(frame);
+    isConfirmed |= hasSent;
+    return hasSent;
   }
 
-  /** No run reads the sessions now: a leader that delivers has used up its terms. */
-  public void delivered(Value value) {
-    if (evictions != routine.evictions()) {
-      forgetSessions();
+  public void submitted(Value value) {
+    if (edge != null && repeating != Fate.STAMPED) {
+      sessions.putStamp(value.session(), value.sequence() + 1);
+      edge.stamped(SessionId.ipv4(value.session()));
     }
-    if (value.session() != SessionId.OPERATOR) {
-      memory.putSession(value.session(), routine.nextSequence(value.session()));
+  }
+
+  public void delivered(Effect.Deliver delivery) {
+    Replica replica = Objects.requireNonNull(parts.replica());
+    requests += replica.isLeader() && !delivery.value().isNoop() ? 1 : 0;
+    if (paxos != null) {
+      paxos.delivered(delivery);
     }
   }
 
   /** Call it when the replica has installed a snapshot. */
-  public void forgetSessions() {
-    evictions = routine.evictions();
-    memory.clearSessions();
+  public void installed() {
+    if (paxos != null) {
+      paxos.installed();
+    }
   }
 
   // ---------------------------------------------------------------- after the steps
 
+  /** Call it after a turn's other events, and before the hosts are fed. */
+  public void offer(boolean isEnding) {
+    if (paxos != null && edge != null && paxos.routine.hasWaitingRequests()) {
+      driver.run(Programs.WAITING, new byte[Ethernet.HEADER_BYTES]); // They would hold up the rest.
+    }
+    if (hosts != null) {
+      hosts.offer(Objects.requireNonNull(edge), !isEnding);
+    }
+  }
+
   /**
-   * Follows the other events of a turn. It lets copies wait a moment for the program, and opens the
-   * gate unless requests have overlapped lately. Returns the nanoseconds until it needs a turn.
+   * Ends a turn whose frames have left: writes the terms, and opens the gate if there are any.
+   * Returns the nanoseconds until the next turn.
    */
-  public long tend(boolean isEnding) {
-    catchUp();
+  public long release(boolean isEnding) {
+    assert left.isEmpty() : "the program would overtake a frame that it has left";
     long nowNs = driver.nowNs();
-    if (!held.isEmpty() && nowNs - holdEndNs < 0) {
-      return holdEndNs - nowNs;
+    int duties = paxos == null ? 0 : paxos.write(nowNs);
+    Replica replica = parts.replica();
+    if (hosts != null && hosts.write(Objects.requireNonNull(replica).nextSlot()) && duties != 0) {
+      duties |= SharedMemory.DELIVERS;
     }
-    if (awaitsVote) {
-      awaitsVote = false;
-      holds.spun(held.isEmpty());
+    duties |= edge == null ? 0 : edge.write(driver.isDetour());
+    boolean opens = !isEnding && (duties != 0 || edge != null);
+    boolean isIdle = nowNs - activeNs >= IDLE_NS;
+    memory.put(Word.DUTIES, duties);
+    memory.put(Word.IS_URGENT, isIdle || (paxos != null && paxos.isUrgent()));
+    memory.publish(Word.TAIL, taken);
+    Registers.setProgramAhead(parts.registers(), opens && edge != null);
+    long next = opens ? LoadedProgram.OPEN : LoadedProgram.SHUT;
+    var _ = program.moveGate(gate, next);
+    gate = next;
+    boolean hasWaited = entry.turnTo(entry.next());
+    if (opens && (hasWaited || (hosts != null && hosts.needsRun()))) {
+      program.kick();
     }
-    if (replica.isLeader() && replica.votedBelow() - replica.nextSlot() > 1) {
-      restEndNs = nowNs + REST_NS;
-    }
-    if (isEnding || nowNs - restEndNs < 0) {
-      shut();
-    } else {
-      renew();
-    }
-    return sleepNsMax;
+    return hasWaited && !opens ? 0 : isIdle || !opens ? Long.MAX_VALUE : bulkNs;
   }
 
-  /** Gives the program the replica's present terms, or leaves the gate shut if there are none. */
-  public void renew() {
-    if (!areTermsStale) {
-      return;
-    }
-    shut();
-    areTermsStale = false;
-    Routine.Terms terms = routine.terms();
-    if (terms != null) {
-      isUrgent = feedsHosts || terms.leads() || terms.sendsMore();
-      long endSlot = Math.min(terms.endSlot(), terms.fromSlot() + AHEAD_SLOTS_MAX);
-      memory.putTerms(terms, endSlot, isUrgent);
-      isOpen = program.moveGate(LoadedProgram.SHUT, LoadedProgram.OPEN);
-    }
+  /** What the program has done with the frame that is being handled. */
+  public Fate repeating() {
+    return repeating;
   }
 
-  /** True while the replica repeats a proposal or a vote that the program has sent. */
-  public boolean isRepeating() {
-    return repeating != null && repeating.program() != Programs.ON_LEARN;
-  }
-
-  /** False if nobody waits for the replica to repeat an entry, so that several may gather. */
-  public boolean isUrgent() {
-    return isUrgent;
-  }
-
-  /** The member's ACCEPTs and LEARNs so far, one for each receiver. */
-  public long frames() {
-    return frames;
-  }
-
-  /** Those of them that the program has sent. */
-  public long framesAhead() {
-    return framesAhead;
+  public FastPathCounts counts() {
+    return new FastPathCounts(
+        requests, ordered, answered, taken - firstTaken, memory.get(Word.LOST) - firstLost);
   }
 }

@@ -2,81 +2,212 @@ package io.quorate.fabric.fastpath;
 
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.switchprogram.PaxosFrame;
-import io.quorate.paxos.Routine;
 import io.quorate.paxos.message.Envelope;
 import java.nio.ByteBuffer;
 
-/** Writes {@code struct shared} of {@code phase2.c}. */
+/** The layout of {@code memory.h}. */
+@SuppressWarnings("EnumOrdinal") // The order of the fields.
 final class SharedMemory {
 
-  static final int BYTES = 16_856;
-  static final int RECEIVERS_MAX = 8;
+  /** The first fields of {@code struct shared}. */
+  enum Word {
+    GATE,
+    HEAD,
+    NEXT,
+    TAIL,
+    LOST,
+    IS_ASLEEP,
+    CALLS,
+    FORMAT,
+    DUTIES,
+    IS_URGENT,
+    CALLS_AT_DECISION,
+    SWITCH_INTERFACE,
+    GROUP,
+    ADDRESS,
+    PORT,
+    VALUE_MAX,
+    GENERATION,
+    SECONDS,
+    NEXT_SLOT,
+    FROM_SLOT,
+    END_SLOT,
+    IN_FLIGHT_MAX,
+    LEAP,
+    QUORUM,
+    LEADER,
+    TELLS_ALL,
+    PEER_COUNT,
+    REQUESTS,
+    REQUESTS_END,
+    LOG_END,
+    HOST_COUNT,
+    MAJORITY,
+    COUNTS_FROM,
+    ANSWERED_BELOW;
 
-  private static final int SLOT = 16;
-  private static final int END_SLOT = 24;
-  private static final int LEADS = 32;
-  private static final int IS_URGENT = 40;
-  private static final int VALUE_MAX = 48;
-  private static final int RECEIVER_COUNT = 56;
-  private static final int COPIES = 64;
-  private static final int TAGS = 72;
-  private static final int RECEIVERS = 80;
-  private static final int EXPECTED = 102;
-  private static final int ANSWER = 1_590;
-  private static final int SESSIONS = 3_072;
-  private static final int CRC_TABLE = 7_168;
+    final int at = Long.BYTES * ordinal();
+  }
+
+  /** The size of a row, and how many rows the kernel's memory has. */
+  enum Table {
+    JOURNAL(1_568, 4_096),
+    SLOTS(1_504, 512),
+    LOG(1_472, 2_048),
+    POLLS(1_496, 1_024),
+    SESSIONS(40, 32_768),
+    CLIENTS(16, 4_096);
+
+    final int rowBytes;
+    final int rowsMax;
+
+    Table(int rowBytes, int rowsMax) {
+      this.rowBytes = rowBytes;
+      this.rowsMax = rowsMax;
+    }
+  }
+
+  enum Template {
+    CLIENT,
+    ACCEPT,
+    LEARN,
+    VOTE,
+    REPLY
+  }
+
+  // enum duty
+  static final int STAMPS = 1;
+  static final int PROPOSES = 2;
+  static final int VOTES = 4;
+  static final int LEARNS = 8;
+  static final int DELIVERS = 16;
+  static final int COUNTS = 32;
+
+  static final int PEERS_MAX = 8;
+  static final int HOSTS_MAX = 8;
+  static final int TAGS = 4_096;
+
+  /** In {@code struct frame}, the bytes behind their number. */
+  static final int FRAME = 6;
+
+  static final int TEMPLATE_BYTES = 144;
+  static final int PEER_BYTES = 16;
+  static final int HOST_BYTES = 2_160;
+
+  private static final int TABLE_PLACES = Long.BYTES * Word.values().length;
+  private static final int TEMPLATES = TABLE_PLACES + 2 * Long.BYTES * Table.values().length;
+  static final int PEERS = TEMPLATES + TEMPLATE_BYTES * Template.values().length;
+  static final int HOSTS = PEERS + PEER_BYTES * PEERS_MAX;
+  private static final int PROGRAMS = HOSTS + HOST_BYTES * HOSTS_MAX;
+  private static final int CRC_TABLE = PROGRAMS + TAGS;
+  private static final int TABLES = 32_312;
 
   private static final int CASTAGNOLI = 0x82f63b78;
-  private static final byte[] NO_SESSIONS = new byte[CRC_TABLE - SESSIONS];
 
-  private final ByteBuffer memory;
+  final ByteBuffer bytes;
+  private final LoadedProgram program;
+  private final int[] starts = new int[Table.values().length];
+  private final int shift;
 
-  SharedMemory(ByteBuffer memory, int valueBytesMax) {
-    this.memory = memory;
-    memory.putLong(VALUE_MAX, valueBytesMax);
-    memory.putLong(TAGS, -1); // No frame has such a tag.
+  SharedMemory(LoadedProgram program) {
+    this.program = program;
+    this.bytes = program.memory();
+    this.shift = Integer.numberOfLeadingZeros(bytes.capacity()) - 7;
+    int at = TABLES;
+    for (Table table : Table.values()) {
+      starts[table.ordinal()] = at;
+      at += table.rowBytes * rows(table);
+    }
+    assert at <= bytes.capacity() : "the tables do not fit the memory";
+  }
+
+  /** Writes all that a run needs to append a frame, unless a former process has. */
+  void format() {
+    if (get(Word.FORMAT) == Bytecode.FORMAT) {
+      return;
+    }
+    if (get(Word.FORMAT) != 0) {
+      bytes.put(0, new byte[bytes.capacity()]); // Another release has used it.
+    }
     for (int value = 0; value < 256; value++) {
       int crc = value;
       for (int row = 0; row < Long.BYTES; row++) {
         for (int bit = 0; bit < Byte.SIZE; bit++) {
           crc = (crc >>> 1) ^ ((crc & 1) * CASTAGNOLI);
         }
-        memory.putInt(CRC_TABLE + Integer.BYTES * (256 * row + value), crc);
+        bytes.putInt(CRC_TABLE + Integer.BYTES * (256 * row + value), crc);
       }
     }
-  }
-
-  void putTerms(Routine.Terms terms, long endSlot, boolean isUrgent) {
-    memory.putLong(SLOT, terms.fromSlot()).putLong(END_SLOT, endSlot);
-    memory.putLong(LEADS, terms.leads() ? 1 : 0).putLong(IS_URGENT, isUrgent ? 1 : 0);
-    memory.putLong(RECEIVER_COUNT, terms.receivers().size()).putLong(COPIES, 0);
-    for (int index = 0; index < terms.receivers().size(); index++) {
-      putBigEndian(RECEIVERS, index, terms.receivers().get(index));
+    for (Table table : Table.values()) {
+      int at = TABLE_PLACES + 2 * Long.BYTES * table.ordinal();
+      bytes.putLong(at, starts[table.ordinal()]).putLong(at + Long.BYTES, rows(table) - 1L);
     }
-    memory.put(EXPECTED, frame(terms.expected())).put(ANSWER, frame(terms.answer()));
+    publish(Word.FORMAT, Bytecode.FORMAT);
   }
 
-  private static byte[] frame(Envelope of) {
-    return PaxosFrame.of(
-        Addressing.ofNode(of.group(), 0), Addressing.ofNode(of.group(), of.sender()), of);
+  int rows(Table table) {
+    return table.rowsMax >> shift;
   }
 
-  /** {@code program} is on-client, on-accept or on-learn. */
-  void putTag(int program, int tag) {
-    putBigEndian(TAGS, program, tag);
+  int row(Table table, long index) {
+    return starts[table.ordinal()] + table.rowBytes * (int) (index & (rows(table) - 1));
   }
 
-  private void putBigEndian(int array, int index, int value) {
-    memory.putShort(array + Short.BYTES * index, Short.reverseBytes((short) value));
+  /** Sets one word of each row. */
+  void fill(Table table, int field, long value) {
+    for (int index = 0; index < rows(table); index++) {
+      bytes.putLong(row(table, index) + field, value);
+    }
   }
 
-  /** It displaces any other session with the same hash. */
-  void putSession(long session, long nextSequence) {
-    int at = SESSIONS + 2 * Long.BYTES * (int) ((session * 0x9e3779b185ebca87L) >>> 56);
-    memory.putLong(at, session).putLong(at + Long.BYTES, nextSequence);
+  long get(Word word) {
+    return program.read(word.at);
   }
 
-  void clearSessions() {
-    memory.put(SESSIONS, NO_SESSIONS);
+  /** Only while the process has the gate. */
+  void put(Word word, long value) {
+    bytes.putLong(word.at, value);
+  }
+
+  void put(Word word, boolean value) {
+    put(word, value ? 1 : 0);
+  }
+
+  /** For a word that runs read without the gate. */
+  void publish(Word word, long value) {
+    program.write(word.at, value);
+  }
+
+  /** The frames with this tag are for this switch program; 0 leaves them to the process. */
+  void putProgram(int tag, int switchProgram) {
+    bytes.put(PROGRAMS + tag, (byte) switchProgram);
+  }
+
+  void putTemplate(Template which, byte[] frame) {
+    int at = TEMPLATES + TEMPLATE_BYTES * which.ordinal();
+    assert FRAME + frame.length <= TEMPLATE_BYTES : "the template is too long";
+    bytes.putInt(at, frame.length).put(at + FRAME, frame);
+  }
+
+  /** The program fills in the destination. */
+  void putTemplate(Template which, Envelope message) {
+    putTemplate(
+        which, PaxosFrame.of(0, Addressing.ofNode(message.group(), message.sender()), message));
+  }
+
+  void putMac(int at, long mac) {
+    bytes.putShort(at, bigEndian((int) (mac >> Integer.SIZE)));
+    bytes.putInt(at + Short.BYTES, Integer.reverseBytes((int) mac));
+  }
+
+  /** Two bytes as a frame has them. */
+  static short bigEndian(int value) {
+    return Short.reverseBytes((short) value);
+  }
+
+  byte[] copy(int at, int length) {
+    byte[] copy = new byte[length];
+    bytes.get(at, copy);
+    return copy;
   }
 }

@@ -93,6 +93,12 @@ public final class HostAgreement implements Observer {
     this.report = report;
   }
 
+  /** If no replica delivers the same later, the other hosts get something else. */
+  @Override
+  public void deliveredAhead(int node, Effect.Deliver delivery) {
+    delivered(node, delivery);
+  }
+
   @Override
   public void delivered(int node, Effect.Deliver delivery) {
     if (!cursor.advance(delivery) || delivery.outcome() != Execution.Outcome.EXECUTED) {

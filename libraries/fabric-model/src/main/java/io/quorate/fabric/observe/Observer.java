@@ -50,6 +50,9 @@ public interface Observer {
   /** A replica delivered a slot. */
   default void delivered(int node, Effect.Deliver delivery) {}
 
+  /** The fast path has given hosts a packet, which its replica has yet to deliver. */
+  default void deliveredAhead(int node, Effect.Deliver delivery) {}
+
   /** A replica went on at a later slot, with a snapshot of another's state. */
   default void installed(int node, Effect.Installed installed) {}
 

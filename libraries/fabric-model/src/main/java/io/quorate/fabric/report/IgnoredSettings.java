@@ -205,9 +205,11 @@ public record IgnoredSettings(
   }
 
   private List<Row> ofOptions() {
-    boolean hasVolatile =
+    boolean hasFastPath =
         fabric.services().stream()
-            .anyMatch(each -> each.group().durability() == Durability.VOLATILE);
+            .anyMatch(each ->
+                each.group().durability() == Durability.VOLATILE
+                    || each.service().delivery() == Service.Delivery.PACKETS);
     List<String> noFastPath = named("--no-fast-path", has(Circumstance.NO_FAST_PATH));
     return List.of(
         new Row(
@@ -222,7 +224,7 @@ public record IgnoredSettings(
             concat(
                 named("--no-record", has(Circumstance.NO_RECORD)),
                 named("--raw-port", has(Circumstance.RAW_PORT)))),
-        new Row(!hasVolatile, "only volatile members have a fast path", noFastPath));
+        new Row(!hasFastPath, "a durable state machine has no fast path", noFastPath));
   }
 
   private boolean isLive() {

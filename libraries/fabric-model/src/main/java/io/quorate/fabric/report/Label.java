@@ -180,7 +180,7 @@ public enum Label {
   FAST_PATH(
       Part.LIVE,
       "fast path",
-      "How much of phase 2 [ran in the kernel](../internals/fast-path.md), or why none did."),
+      "How many requests [the kernel](../internals/fast-path.md) has ordered and answered, or why it has taken none."),
   CHANGES(Part.LIVE, "changes", "The membership changes that the faults asked for."),
   HOSTS(
       Part.LIVE,

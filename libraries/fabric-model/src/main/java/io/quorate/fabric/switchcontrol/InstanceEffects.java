@@ -31,7 +31,7 @@ final class InstanceEffects implements ProgramHost {
   @Override
   public void emit(byte[] frame) {
     driver.emit(frame);
-    if (fastPath == null || !fastPath.takes(frame)) {
+    if (fastPath == null || !fastPath.hasSent(frame)) {
       outlet.emit(frame);
     }
   }
@@ -45,7 +45,7 @@ final class InstanceEffects implements ProgramHost {
   @Override
   public void delivered(Effect.Deliver delivery) {
     if (fastPath != null) {
-      fastPath.delivered(delivery.value());
+      fastPath.delivered(delivery);
     }
     driver.delivered(delivery);
   }
@@ -53,9 +53,17 @@ final class InstanceEffects implements ProgramHost {
   @Override
   public void installed(Effect.Installed installed) {
     if (fastPath != null) {
-      fastPath.forgetSessions();
+      fastPath.installed();
     }
     driver.installed(installed);
+  }
+
+  @Override
+  public void submitted(Value value) {
+    if (fastPath != null) {
+      fastPath.submitted(value);
+    }
+    driver.submitted(value);
   }
 
   // ---------------------------------------------------------------- for the driver alone
@@ -78,11 +86,6 @@ final class InstanceEffects implements ProgramHost {
   @Override
   public void finished(Host at, long step) {
     driver.finished(at, step);
-  }
-
-  @Override
-  public void submitted(Value value) {
-    driver.submitted(value);
   }
 
   @Override

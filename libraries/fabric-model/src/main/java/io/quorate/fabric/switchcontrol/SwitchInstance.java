@@ -2,9 +2,13 @@ package io.quorate.fabric.switchcontrol;
 
 import io.quorate.base.program.LogDisk;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fastpath.FastPath;
+import io.quorate.fabric.fastpath.FastPathCounts;
+import io.quorate.fabric.fastpath.JournalEntry;
 import io.quorate.fabric.fastpath.LoadedProgram;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Ethernet;
@@ -28,7 +32,6 @@ import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.wire.EtherType;
-import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -88,13 +91,6 @@ public final class SwitchInstance {
     void relay(byte[] frame);
   }
 
-  /**
-   * A member's ACCEPTs and LEARNs since it got its fast path, one for each receiver.
-   *
-   * @param ahead those that the program has sent
-   */
-  public record FastPathCounts(long frames, long ahead) {}
-
   /** The result of {@link #checkDisk}. */
   public enum DiskChange {
     NONE,
@@ -108,7 +104,7 @@ public final class SwitchInstance {
   private final PaxosGroup group;
   private final int node;
   private final Driver driver;
-  private final Outlet outlet;
+  private final Registers registers;
   private final InstanceEffects effects;
   private final SwitchPrograms programs;
   private final TickClock clock;
@@ -121,7 +117,7 @@ public final class SwitchInstance {
   public SwitchInstance(Setup setup, Registers registers, Driver driver, Outlet outlet) {
     this.setup = setup;
     this.driver = driver;
-    this.outlet = outlet;
+    this.registers = registers;
     this.effects = new InstanceEffects(driver, outlet);
     this.group = setup.directory().fabric().group();
     this.node = group.node(setup.at().name());
@@ -229,6 +225,9 @@ public final class SwitchInstance {
   }
 
   public void boot() {
+    if (effects.fastPath == null) {
+      FastPath.writeOff(registers, hostSide().serviceHosts());
+    }
     step(new Event.Booted());
   }
 
@@ -319,7 +318,8 @@ public final class SwitchInstance {
 
   /** Runs a program on a frame. Only for a driver that has neither turns nor a fast path. */
   public Verdict run(int program, Frame frame) {
-    if (program <= Programs.ON_CONTROL && !isHeartbeat(frame.bytes())) {
+    if (program == Programs.PROPOSED
+        || (program <= Programs.ON_CONTROL && !isHeartbeat(frame.bytes()))) {
       rest.end();
     }
     driver.beforeProgram(program, frame);
@@ -335,60 +335,50 @@ public final class SwitchInstance {
 
   // ---------------------------------------------------------------- the fast path
 
-  /** Why the group of a fabric with one service has no fast path; empty if it may have one. */
-  public static String fastPathObstacle(Fabric fabric) {
-    return FastPath.obstacle(fabric);
+  /** Why a fabric with one service has no fast path; empty if it may have one. */
+  public static String fastPathObstacle(Fabric fabric, boolean isDeterministic) {
+    return FastPath.obstacle(fabric, isDeterministic);
   }
 
-  /** Lets a program run ahead of the replica until the member stops. */
-  public void runBehind(LoadedProgram program) {
-    FastPath.Driver behind =
-        new FastPath.Driver() {
-          @Override
-          public long nowNs() {
-            return driver.nowNs();
-          }
-
-          @Override
-          public void repeat(int switchProgram, byte[] frame) {
-            var _ = run(switchProgram, new Frame(frame));
-          }
-
-          @Override
-          public void send(byte[] frame) {
-            outlet.emit(frame);
-          }
-        };
-    Replica replica = Objects.requireNonNull(replica());
-    effects.fastPath = new FastPath(setup.directory().fabric(), replica, program, behind);
+  /** True if the switch is a member, or wraps clients' packets as they are. */
+  public static boolean mayUseFastPath(Fabric fabric, String switchName, boolean isDeterministic) {
+    return fabric.group().node(switchName) > 0
+        || (fabric.service().delivery() == Service.Delivery.PACKETS
+            && !isDeterministic
+            && fabric.hosts().stream()
+                .anyMatch(each ->
+                    each.role() == Host.Role.CLIENT && each.attachedTo().equals(switchName)));
   }
 
-  void catchUp() {
-    if (effects.fastPath != null) {
-      effects.fastPath.catchUp();
-    }
+  /** Lets a program run ahead of this instance until it stops. Call it before {@link #boot}. */
+  void runBehind(LoadedProgram program, FastPath.Driver behind) {
+    FastPath.Parts parts =
+        new FastPath.Parts(
+            setup.directory().fabric(),
+            setup.valueBytesMax(),
+            replica(),
+            hostSide().serviceHosts(),
+            programs::recentPacketsOf,
+            registers);
+    effects.fastPath = new FastPath(parts, program, behind);
   }
 
-  /** Returns the nanoseconds until the fast path needs a turn. */
-  long tendFastPath(boolean isEnding) {
-    return effects.fastPath == null ? Long.MAX_VALUE : effects.fastPath.tend(isEnding);
+  @Nullable FastPath fastPath() {
+    return effects.fastPath;
   }
 
-  /** True if an entry in the fast path's journal needs a turn at once. */
-  public boolean isJournalUrgent() {
-    return effects.fastPath != null && effects.fastPath.isUrgent();
+  long nowNs() {
+    return driver.nowNs();
   }
 
-  /** True while the replica repeats a proposal or a vote that the program has sent. */
-  public boolean isRepeating() {
-    return effects.fastPath != null && effects.fastPath.isRepeating();
+  /** What the fast path has done with the frame that a program now runs on. */
+  public JournalEntry.Fate repeating() {
+    return effects.fastPath == null ? JournalEntry.Fate.LEFT : effects.fastPath.repeating();
   }
 
+  /** Since the fast path was loaded. */
   public FastPathCounts fastPathCounts() {
-    FastPath fast = effects.fastPath;
-    return fast == null
-        ? new FastPathCounts(0, 0)
-        : new FastPathCounts(fast.frames(), fast.framesAhead());
+    return effects.fastPath == null ? FastPathCounts.NONE : effects.fastPath.counts();
   }
 
   // ---------------------------------------------------------------- service hosts
@@ -483,7 +473,7 @@ public final class SwitchInstance {
       return;
     }
     if (effects.fastPath != null) {
-      effects.fastPath.shut();
+      effects.fastPath.hold();
     }
     if (event instanceof Event.Ticked) {
       rest.ticked();

@@ -1,6 +1,8 @@
 package io.quorate.fabric.switchcontrol;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.fastpath.FastPath;
+import io.quorate.fabric.fastpath.LoadedProgram;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
@@ -73,6 +75,54 @@ public final class SwitchTurn {
     haveLeases |= instance.clock().hasLeases();
   }
 
+  /** Takes a frame that the fast path has left to the process, with its tag; -1 for none. */
+  public interface Reader {
+    void read(int tag, byte[] frame);
+  }
+
+  /** Lets a program run ahead of a service's instance, which must not have booted yet. */
+  public void runBehind(int serviceIndex, LoadedProgram program, Reader reader) {
+    SwitchInstance instance = instances.get(serviceIndex);
+    WayToLeader way = ways.get(serviceIndex);
+    instance.runBehind(
+        program,
+        new FastPath.Driver() {
+          @Override
+          public long nowNs() {
+            return instance.nowNs();
+          }
+
+          @Override
+          public void run(int switchProgram, byte[] frame) {
+            if (switchProgram == Programs.STAMPED) {
+              var _ = way.send(nowNs());
+            } else if (switchProgram == Programs.CONSOLIDATE) {
+              way.answered();
+            }
+            var _ = instance.run(switchProgram, new Frame(frame));
+          }
+
+          @Override
+          public void read(int tag, byte[] frame) {
+            reader.read(tag, frame);
+          }
+
+          @Override
+          public boolean isDetour() {
+            return way.isDetour();
+          }
+        });
+  }
+
+  private void forFastPaths(Consumer<FastPath> action) {
+    for (int i = 0; i < instances.size(); i++) {
+      FastPath fastPath = instances.get(i).fastPath();
+      if (fastPath != null) {
+        action.accept(fastPath);
+      }
+    }
+  }
+
   /**
    * Runs a program on each message of an untagged frame.
    *
@@ -137,9 +187,7 @@ public final class SwitchTurn {
   /** Handles an event other than a frame: a command, a completed sync, or a look at a host. */
   public void run(Runnable event) {
     wake();
-    for (int i = 0; i < instances.size(); i++) {
-      instances.get(i).catchUp();
-    }
+    forFastPaths(FastPath::hold);
     var _ = driver.readClock();
     event.run();
   }
@@ -167,6 +215,8 @@ public final class SwitchTurn {
    * @return the time of the next turn, unless an event comes first
    */
   public long finish(boolean isEnding) {
+    var _ = driver.readClock();
+    forFastPaths(FastPath::readJournal);
     long nowNs = driver.readClock();
     for (int i = 0; i < instances.size(); i++) {
       instances.get(i).tick(nowNs);
@@ -176,9 +226,7 @@ public final class SwitchTurn {
       }
     }
     long sleepNs = isEnding ? RETRY_NS : SLEEP_NS_MAX;
-    for (int i = 0; i < instances.size(); i++) {
-      sleepNs = Math.min(sleepNs, instances.get(i).tendFastPath(isEnding));
-    }
+    forFastPaths(each -> each.offer(isEnding));
     nowNs = driver.readClock();
     turnNs = nowNs;
     for (int i = 0; i < instances.size(); i++) {
@@ -189,6 +237,8 @@ public final class SwitchTurn {
     for (int i = 0; i < instances.size(); i++) {
       SwitchInstance instance = instances.get(i);
       instance.sync();
+      FastPath fastPath = instance.fastPath();
+      sleepNs = fastPath == null ? sleepNs : Math.min(sleepNs, fastPath.release(isEnding));
       sleepNs = Math.min(sleepNs, instance.sleep(nowNs));
       sleepNs = instance.hostSide().isWaiting() ? Math.min(sleepNs, RETRY_NS) : sleepNs;
     }

@@ -3,6 +3,7 @@ package io.quorate.fabric.switchprogram;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.hosts.LogStatus;
+import io.quorate.hosts.ServiceHosts;
 import io.quorate.hosts.driver.RestartOrder;
 import io.quorate.hosts.stream.StreamEdge;
 import io.quorate.hosts.supervision.HostStatus;
@@ -20,6 +21,11 @@ public interface HostSide {
   }
 
   Directory directory();
+
+  /** Null unless this switch orders packets, or is their edge. */
+  default @Nullable ServiceHosts serviceHosts() {
+    return null;
+  }
 
   /** The longest packet of a client that it takes, IPv4 header included. */
   default int packetBytesMax() {

@@ -21,6 +21,7 @@ import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.EtherType;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,10 @@ import org.jspecify.annotations.Nullable;
 public final class Ingress {
 
   private static final int SESSIONS_MAX = 1 << 16;
+
+  /** More packets than the fast path can stamp without its process. */
+  private static final int AHEAD_MAX = 1 << 16;
+
   private static final long SECOND_NS = 1_000_000_000;
 
   private final Directory directory;
@@ -84,6 +89,9 @@ public final class Ingress {
     this.host = host;
     this.counters = counters;
     this.valueBytesMax = setup.valueBytesMax();
+    if (Registers.isProgramAhead(registers)) {
+      registers.set(Registers.Places.STAMPED, registers.get(Registers.Places.STAMPED) + AHEAD_MAX);
+    }
   }
 
   void useWallClock(@Nullable LongSupplier clock) {
@@ -125,7 +133,7 @@ public final class Ingress {
       return Verdict.STOP;
     }
     return switch (Ipv4.protocol(whole, ip)) {
-      case Ipv4.PROTOCOL_UDP -> datagram(frame, whole, client, gatherer);
+      case Ipv4.PROTOCOL_UDP -> datagram(frame, whole, gatherer);
       case Ipv4.PROTOCOL_ICMP -> ping(whole, ip);
       default -> refuse(whole, ip, Icmp.CODE_PROTOCOL, Reason.NOT_UDP);
     };
@@ -139,7 +147,7 @@ public final class Ingress {
     return whole;
   }
 
-  private Verdict datagram(Frame frame, byte[] bytes, Host client, @Nullable HostSide gatherer) {
+  private Verdict datagram(Frame frame, byte[] bytes, @Nullable HostSide gatherer) {
     int ip = Ipv4.at(bytes);
     int udp = Udp.at(bytes, ip);
     if (udp < 0 || !Udp.isIntact(bytes, ip, udp)) {
@@ -155,7 +163,7 @@ public final class Ingress {
     if (wallNs != null && Udp.length(bytes, udp) - Udp.BYTES > Step.PAYLOAD_BYTES_MAX) {
       return drop(Reason.PACKET_TOO_LONG);
     }
-    if (isCopy(bytes, ip, udp, client)) {
+    if (isCopy(bytes, ip, udp, Ipv4.identification(bytes, ip))) {
       return drop(Reason.DUPLICATE_PACKET);
     }
     if (gatherer != null) {
@@ -207,12 +215,17 @@ public final class Ingress {
     return Verdict.STOP;
   }
 
-  private boolean isCopy(byte[] bytes, int ip, int udp, Host client) {
-    int identification = Ipv4.identification(bytes, ip);
+  /** Null before the client's first packet that may be fragmented. */
+  @Nullable RecentPackets recentOf(int client) {
+    return recent.get(client);
+  }
+
+  private boolean isCopy(byte[] bytes, int ip, int udp, int identification) {
     if (!Ipv4.allowsFragments(bytes, ip) || identification == 0) {
       return false; // Senders that do not number their packets write 0.
     }
-    RecentPackets window = recent.computeIfAbsent(client.ipv4(), address -> new RecentPackets());
+    RecentPackets window =
+        recent.computeIfAbsent(Ipv4.source(bytes, ip), address -> new RecentPackets());
     int ports = Udp.sourcePort(bytes, udp) << 16 | Udp.destinationPort(bytes, udp);
     return !window.add(identification, ports, checksum(bytes, ip, udp));
   }
@@ -232,15 +245,33 @@ public final class Ingress {
    * issued so far, so it never reuses one.
    */
   private long stamp(long session) {
-    Long last = sequences.remove(session);
-    long highest = registers.get(Registers.Places.STAMPED) + 1;
-    registers.set(Registers.Places.STAMPED, highest);
-    long sequence = last == null ? highest : last + 1;
-    sequences.put(session, sequence);
+    Long last = sequences.get(session);
+    long sequence = last == null ? registers.get(Registers.Places.STAMPED) + 1 : last + 1;
+    use(session, sequence);
+    return sequence;
+  }
+
+  private void use(long session, long sequence) {
+    registers.set(Registers.Places.STAMPED, registers.get(Registers.Places.STAMPED) + 1);
+    sequences.putLast(session, sequence);
     if (sequences.size() > SESSIONS_MAX) {
       sequences.pollFirstEntry();
     }
-    return sequence;
+  }
+
+  /** Takes a CLIENT that the fast path has sent, followed by the packet's own identification. */
+  Verdict stampedAhead(Frame frame) {
+    if (!(PaxosFrame.read(frame.bytes()) instanceof Decoded.Frame read)
+        || !(read.envelope().message() instanceof Message.Client(Value value))) {
+      return drop(Reason.MALFORMED_FRAME);
+    }
+    byte[] packet = value.bytes();
+    int identification = ByteBuffer.wrap(frame.bytes()).getChar(frame.bytes().length - Short.BYTES);
+    var _ = isCopy(packet, 0, Ipv4.HEADER_BYTES, identification);
+    stamped++;
+    use(value.session(), value.sequence());
+    host.submitted(value);
+    return Verdict.STOP;
   }
 
   /**

@@ -104,6 +104,11 @@ final class LoggedHostSide implements HostSide, HostOutput {
   }
 
   @Override
+  public ServiceHosts serviceHosts() {
+    return hosts;
+  }
+
+  @Override
   public Directory directory() {
     return setup.directory();
   }

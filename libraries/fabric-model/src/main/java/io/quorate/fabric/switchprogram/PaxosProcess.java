@@ -10,6 +10,7 @@ import io.quorate.paxos.Effect;
 import io.quorate.paxos.Effects;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
+import io.quorate.paxos.Routine;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
@@ -155,6 +156,20 @@ public final class PaxosProcess implements MemberProgram {
           carryOut(frame, envelope.message());
         }
       }
+    }
+    return Verdict.STOP;
+  }
+
+  /** Proposes the value of a CLIENT frame, or for any other frame the requests that wait. */
+  Verdict proposeAtOnce(Frame frame) {
+    if (PaxosFrame.read(frame.bytes()) instanceof Decoded.Frame read
+        && read.envelope().message() instanceof Message.Client client) {
+      host.received(0, client);
+      Routine.propose(replica, client.value(), effects);
+      carryOut(frame, client);
+    } else {
+      Routine.propose(replica, null, effects);
+      carryOut(null, null);
     }
     return Verdict.STOP;
   }

@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
  * <p>This works only for packets that allow fragmentation, whose IPv4 identification is unique for
  * their lifetime (RFC 6864, section 4). Duplicates of other packets count as new packets.
  */
-final class RecentPackets {
+public final class RecentPackets {
 
   /**
    * Packets remembered per host. A larger window catches duplicates that were delayed longer. But
@@ -29,5 +29,24 @@ final class RecentPackets {
       keys.removeFirst();
     }
     return true;
+  }
+
+  /** The identification after the latest packet's. */
+  public int next() {
+    return identification(keys.getLast()) + 1;
+  }
+
+  /** How many identifications from {@link #next} on no remembered packet has. */
+  public int unseen() {
+    int next = next();
+    int unseen = 0xffff;
+    for (long key : keys) {
+      unseen = Math.min(unseen, (identification(key) - next) & 0xffff);
+    }
+    return unseen;
+  }
+
+  private static int identification(long key) {
+    return (int) (key >>> 48);
   }
 }

@@ -81,6 +81,25 @@ public interface Registers {
     return next > slot || (next == slot && registers.get(Places.NEXT_INDEX) > 0);
   }
 
+  /** True if the fast path may have done more than these registers and the files say. */
+  static boolean isProgramAhead(Registers registers) {
+    return registers.get(Places.PROGRAM_AHEAD) != 0;
+  }
+
+  static void setProgramAhead(Registers registers, boolean isAhead) {
+    if (isAhead != isProgramAhead(registers)) {
+      registers.set(Places.PROGRAM_AHEAD, isAhead ? 1 : 0);
+    }
+  }
+
+  /** The local service hosts have been given the slots below this one. */
+  static void serveBelow(Registers registers, long slot) {
+    if (slot > registers.get(Places.NEXT_SLOT)) {
+      registers.set(Places.NEXT_SLOT, slot);
+      registers.set(Places.NEXT_INDEX, 0);
+    }
+  }
+
   static Registers inMemory(int count) {
     long[] values = new long[count];
     return new Registers() {
@@ -112,6 +131,8 @@ public interface Registers {
 
     /** The cluster id of the group whose slots are counted here; 0 if it is unknown. */
     static final int CLUSTER = 6;
+
+    static final int PROGRAM_AHEAD = 7;
 
     /** Start of the registers of {@link ServiceHosts}, the first of which is the edge's. */
     static final int HOSTS = 8;

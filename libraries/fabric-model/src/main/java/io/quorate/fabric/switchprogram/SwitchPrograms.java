@@ -116,6 +116,9 @@ public final class SwitchPrograms {
       case Programs.INGRESS -> ingress.run(frame, null);
       case Programs.GATHER -> ingress.run(frame, hosts);
       case Programs.STREAM -> ingress.segment(frame);
+      case Programs.STAMPED -> ingress.stampedAhead(frame);
+      case Programs.PROPOSED, Programs.WAITING ->
+          member instanceof PaxosProcess paxos ? paxos.proposeAtOnce(frame) : Verdict.STOP;
       case Programs.ON_REPLY -> hosts.onReply(frame);
       case Programs.CONSOLIDATE -> packets ? hosts.consolidate(frame) : passOn(frame);
       case Programs.PROXY_ARP -> proxyArp.run(frame);
@@ -143,6 +146,11 @@ public final class SwitchPrograms {
 
   private Verdict order(Frame frame, Set<EtherType> expected) {
     return member == null ? Verdict.STOP : member.run(frame, expected);
+  }
+
+  /** Null before the client's first packet that may be fragmented. */
+  public @Nullable RecentPackets recentPacketsOf(int client) {
+    return ingress.recentOf(client);
   }
 
   public HostSide hostSide() {

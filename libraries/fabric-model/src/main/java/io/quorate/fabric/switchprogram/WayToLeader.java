@@ -97,6 +97,10 @@ public final class WayToLeader {
     return isDetour ? Addressing.ofNearestMember(group) : Addressing.ofLeader(group);
   }
 
+  public boolean isDetour() {
+    return isDetour;
+  }
+
   /** An answer of the group has come. */
   public void answered() {
     isWaiting = false;

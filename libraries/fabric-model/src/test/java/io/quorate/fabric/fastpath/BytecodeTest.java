@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class BytecodeTest {
 
   private static final Path SHIPPED =
-      Path.of("src/main/resources/io/quorate/fabric/fastpath/phase2.bpf");
+      Path.of("src/main/resources/io/quorate/fabric/fastpath/fastpath.bpf");
 
   @Test
   @Tag("recorded")

@@ -12,9 +12,10 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Compiles {@code phase2.c}, or a variant of it, to bytecode. */
+/** Compiles {@code fastpath.c}, or a variant of it, to bytecode. */
 public final class CompiledProgram {
 
   /** Another version would choose other instructions. */
@@ -23,12 +24,26 @@ public final class CompiledProgram {
   private static final String OPTIONS =
       " -O2 -Wall -Wextra -Werror -fno-strict-aliasing -target bpfel -mcpu=v3 -x c -c - -o -";
 
+  // elf(5)
+  private static final int PROGBITS = 1;
+  private static final int SYMTAB = 2;
+  private static final int REL = 9;
+  private static final int SYMBOL_BYTES = 24;
+  private static final int RELOCATION_BYTES = 16;
+
   private CompiledProgram() {}
 
+  /** With its headers. */
   public static String source() {
+    return Pattern.compile("#include \"(.*)\"")
+        .matcher(read("fastpath.c"))
+        .replaceAll(header -> Matcher.quoteReplacement(read(header.group(1))));
+  }
+
+  private static String read(String file) {
     try {
       return Files.readString(
-          TestFabrics.root().resolve("libraries/fabric-model/src/main/c/phase2.c"));
+          TestFabrics.root().resolve("libraries/fabric-model/src/main/c/" + file));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -44,20 +59,36 @@ public final class CompiledProgram {
       }
       byte[] object = clang.getInputStream().readAllBytes();
       assertThat(clang.errorReader().readAllAsString()).isEmpty();
-      return text(object);
+      return linked(ByteBuffer.wrap(object).order(ByteOrder.LITTLE_ENDIAN));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** The first executable section; see elf(5). */
-  private static byte[] text(byte[] object) {
-    ByteBuffer elf = ByteBuffer.wrap(object).order(ByteOrder.LITTLE_ENDIAN);
-    int section = elf.getInt(40);
-    while ((elf.get(section + 8) & 4) == 0) {
-      section += 64;
+  /** Resolves the calls, and moves the source's last function to the front, where a run begins. */
+  private static byte[] linked(ByteBuffer elf) {
+    ByteBuffer text = section(elf, PROGBITS);
+    ByteBuffer symbols = section(elf, SYMTAB);
+    ByteBuffer calls = section(elf, REL);
+    int bytes = text.limit();
+    int main = symbols.getInt(symbols.limit() - SYMBOL_BYTES + 8);
+    for (int at = 0; at < calls.limit(); at += RELOCATION_BYTES) {
+      int from = calls.getInt(at);
+      int to = symbols.getInt(SYMBOL_BYTES * calls.getInt(at + 12) + 8);
+      int distance = Math.floorMod(to - main, bytes) - Math.floorMod(from - main, bytes);
+      text.putInt(from + 4, distance / Long.BYTES - 1);
     }
-    int start = elf.getInt(section + 24);
-    return Arrays.copyOfRange(object, start, start + elf.getInt(section + 32));
+    return ByteBuffer.allocate(bytes)
+        .put(text.slice(main, bytes - main))
+        .put(text.slice(0, main))
+        .array();
+  }
+
+  private static ByteBuffer section(ByteBuffer elf, int type) {
+    int at = elf.getInt(40);
+    while (elf.getInt(at + 4) != type) {
+      at += 64;
+    }
+    return elf.slice(elf.getInt(at + 24), elf.getInt(at + 32)).order(ByteOrder.LITTLE_ENDIAN);
   }
 }

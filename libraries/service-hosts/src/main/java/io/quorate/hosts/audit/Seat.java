@@ -91,6 +91,11 @@ public final class Seat {
     }
   }
 
+  /** Keeps a datagram that has voted, for an edge that asks again. */
+  public void keep(Reply reply) {
+    recent.add(reply);
+  }
+
   /** The datagrams of the reply to the request at this offset; none if it is not known. */
   public List<Reply> replyTo(long offset) {
     return recent.to(offset);

@@ -56,6 +56,14 @@ public interface HostKeeper {
     return false;
   }
 
+  /**
+   * True if the latest look has found this server, and only one process that holds its socket. The
+   * socket then ends with the server. It answers from memory.
+   */
+  default boolean isOneProcess(Host host, long socket) {
+    return false;
+  }
+
   /** False if the user starts the servers. */
   boolean canRestart();
 

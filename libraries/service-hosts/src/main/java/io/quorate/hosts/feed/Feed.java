@@ -167,6 +167,9 @@ public abstract class Feed {
   /** Call after datagrams have come. Lets those vote that no other server can have sent. */
   public void checkSender() {}
 
+  /** Takes the host back from the fast path, with its latest replies. */
+  public void recall() {}
+
   /** What was sent may have been lost in the switch. */
   public abstract void doubt();
 

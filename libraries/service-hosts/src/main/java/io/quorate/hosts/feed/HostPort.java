@@ -37,6 +37,11 @@ public final class HostPort {
     return true;
   }
 
+  /** A frame has left by the fast path. */
+  public void noteSent() {
+    sentNs = site.nowNs();
+  }
+
   public boolean isFull() {
     return !unsent.isEmpty();
   }

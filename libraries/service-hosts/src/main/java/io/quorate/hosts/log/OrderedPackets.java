@@ -172,6 +172,19 @@ public final class OrderedPackets {
     return log.next().isBefore(chosen) || log.isFull();
   }
 
+  /** True if a client's packet in this slot would be the next entry, and have no further field. */
+  public boolean takesPlainRequestIn(long slot) {
+    return log.next().equals(new Position(slot, 0))
+        && !hasGap()
+        && !isDiskFull()
+        && unwritten.isEmpty()
+        && recent.canDecide()
+        && !log.isDamaged()
+        && log.clock() == null
+        && log.view().isLikeFirst()
+        && setup.requestId() == null;
+  }
+
   /** True if a damaged entry is among those from which the next one is derived. */
   public boolean hasRecentDamage() {
     return log.isDamagedFrom(log.end() - recent.reachBytes);

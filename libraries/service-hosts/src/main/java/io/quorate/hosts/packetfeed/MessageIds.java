@@ -34,6 +34,11 @@ final class MessageIds {
     };
   }
 
+  /** False if the protocol at this port has its ids in a place of its own. */
+  static boolean areByForm(int port) {
+    return port != DHCP && port != RADIUS && port != RADIUS_ACCOUNTING && port != COAP;
+  }
+
   /**
    * An acknowledgement repeats the message id. The reply to a request that wants none repeats only
    * the token (RFC 7252, sections 3 and 5.3.2).

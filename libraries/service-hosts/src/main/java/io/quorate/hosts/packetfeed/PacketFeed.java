@@ -47,6 +47,8 @@ public final class PacketFeed extends Feed {
   /** After a restart of the switch, replies to so many earlier requests may still come. */
   private static final int LATE_REQUESTS = 256;
 
+  public final Loan loan;
+
   private final LostDatagrams losses = new LostDatagrams();
   private final Proof proof;
   private final HeldReplies held;
@@ -54,7 +56,7 @@ public final class PacketFeed extends Feed {
   private final UnreadRequests unread;
   private final Probes drain;
   private final WaitingRetries retries;
-  private byte[] lastFrame = {};
+  byte[] lastFrame = {};
 
   /** The offset and the number of the latest request with a reply, or of the server's start. */
   private long answeredAt;
@@ -83,6 +85,7 @@ public final class PacketFeed extends Feed {
     this.drain = new Probes(this);
     this.held = new HeldReplies(this, losses);
     this.retries = new WaitingRetries(site, matcher, held);
+    this.loan = new Loan(this, unread, matcher);
     this.answeredAt = readAt();
     this.answered = read();
     if (voter().epoch() > 0) {
@@ -131,7 +134,13 @@ public final class PacketFeed extends Feed {
   }
 
   @Override
+  public void recall() {
+    loan.end();
+  }
+
+  @Override
   public void doubt() {
+    loan.end();
     unread.doubt();
   }
 
@@ -188,6 +197,7 @@ public final class PacketFeed extends Feed {
 
   @Override
   public void forget() {
+    loan.end();
     if (read() < lastSent() || registers.fearsCopy()) {
       drain.beginDrain();
     }
@@ -208,7 +218,7 @@ public final class PacketFeed extends Feed {
 
   @Override
   public long settled() {
-    long read = Math.min(readAt(), retries.firstAt());
+    long read = Math.min(Math.min(readAt(), loan.openFrom()), retries.firstAt());
     return Math.min(
         Math.min(read, held.heldFrom()), Math.min(matcher.openFrom(), proof.openFrom()));
   }
@@ -266,12 +276,21 @@ public final class PacketFeed extends Feed {
     return Math.min(sendEntries(), retries.answerBelow(readAt()));
   }
 
+  /** True if the server's replies vote as they come, and nothing waits here. */
+  private boolean isCalm() {
+    return hasCounted()
+        && !proof.isOpen()
+        && held.size() + retries.size() == 0
+        && !port.isFull()
+        && !registers.fearsCopy();
+  }
+
   private long sendEntries() {
     long nowNs = site.nowNs();
     if (unread.isEmpty() && !port.isFull()) {
       progressNs = nowNs;
     }
-    if (nowNs >= doubtNs()) {
+    if (loan.take(isCalm()) || nowNs >= doubtNs()) {
       return Long.MAX_VALUE;
     }
     for (int step = 0; step < ENTRIES_MAX; step++) {
@@ -390,6 +409,7 @@ public final class PacketFeed extends Feed {
 
   @Override
   public void received(byte[] frame, int ip, int udp, boolean isFed) {
+    loan.end();
     // A frame that the link has doubled keeps its identification; some hosts always write 0.
     boolean isCopy = Ipv4.identification(frame, ip) != 0 && Arrays.equals(frame, lastFrame);
     lastFrame = frame;
@@ -414,12 +434,25 @@ public final class PacketFeed extends Feed {
       }
       return;
     }
-    answeredAt = Math.max(answeredAt, sent.request.offset());
-    answered = Math.max(answered, sent.request.number());
+    noteAnswer(sent);
     if (registers.isReplaying() || proof.isOpen()) {
       proof.replied(sent, payload);
     }
     held.add(sent, tos, payload, datagrams());
+    advance();
+  }
+
+  private void noteAnswer(SentRequest sent) {
+    answeredAt = Math.max(answeredAt, sent.request.offset());
+    answered = Math.max(answered, sent.request.number());
+  }
+
+  /** Counts a reply that the fast path has taken. */
+  void countReply(byte[] frame, SentRequest sent) {
+    lastFrame = frame;
+    losses.countArrival();
+    held.verify(datagrams());
+    noteAnswer(sent);
     advance();
   }
 
@@ -476,7 +509,8 @@ public final class PacketFeed extends Feed {
     return switch (unread.looked(look, asked, held.isAnyAhead())) {
       case UNDECIDED -> null;
       case READ -> {
-        registers.set(UNANSWERED, matcher.isAnyReplyDue() ? 0 : Long.MAX_VALUE);
+        boolean isDue = loan.openFrom() != Long.MAX_VALUE || matcher.isAnyReplyDue();
+        registers.set(UNANSWERED, isDue ? 0 : Long.MAX_VALUE);
         advance();
         yield null;
       }
@@ -503,6 +537,7 @@ public final class PacketFeed extends Feed {
   }
 
   private void sendAgain() {
+    loan.end();
     matcher.forgetFrom(readAt());
     proof.forgetFrom(readAt());
     retries.forgetFrom(readAt());

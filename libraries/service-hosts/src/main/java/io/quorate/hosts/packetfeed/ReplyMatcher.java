@@ -48,7 +48,7 @@ final class ReplyMatcher {
   /** The time that a server gets for its next datagram, or for a first that it may never send. */
   static final long LINGER_NS = 5 * Site.MS;
 
-  private static final int RECENT_MAX = 256;
+  static final int RECENT_MAX = 256;
   private static final int OVERDUE_MAX = 1 << 14;
   private static final int OVERDUE_BYTES_MAX = 4 << 20;
 
@@ -94,6 +94,9 @@ final class ReplyMatcher {
 
   /** Until then, any datagram may answer a request that is not remembered. */
   private long unknownUntilNs = Long.MIN_VALUE;
+
+  /** The same for a late reply to a request that is remembered. */
+  private long doubtEndNs = Long.MIN_VALUE;
 
   ReplyMatcher(Site site, HostRegisters registers) {
     this.site = site;
@@ -187,6 +190,7 @@ final class ReplyMatcher {
       sent.followsCopy |= isOpenCopy(rival, request);
       sent.doubtfulNs = sharesReplies(rival, request) ? rival.doubtfulNs : doubtfulNs(rival);
     }
+    doubtEndNs = Math.max(doubtEndNs, sent.doubtfulNs);
     sent.series = seriesOf(request);
     latestOfName.put(MessageIds.builtInClient(request.payload()), sent);
     Client client = clients.computeIfAbsent(request.socket(), _ -> new Client(sent));
@@ -339,6 +343,15 @@ final class ReplyMatcher {
     return sent;
   }
 
+  /** True if each request gets one datagram, which cannot be taken for another request's. */
+  boolean isCalm() {
+    return registers.get(REPLIES) != 0
+        && registers.get(HAS_LONG_REPLIES) == 0
+        && streak == 0
+        && site.nowNs() >= Math.max(firstReplyEndNs, doubtEndNs)
+        && !isAnyReplyDue();
+  }
+
   private SentRequest oldestCopy(Client client, SentRequest latest) {
     return latest.followsCopy
         ? client.unanswered.stream()
@@ -376,7 +389,7 @@ final class ReplyMatcher {
     return false;
   }
 
-  private void answered(SentRequest sent) {
+  void answered(SentRequest sent) {
     Client client = Objects.requireNonNull(clients.get(sent.request.socket()));
     client.unanswered.remove(sent);
     client.lastAnswered = sent;

@@ -10,6 +10,7 @@ import io.quorate.hosts.log.Request;
 import io.quorate.hosts.site.HostRegisters;
 import io.quorate.hosts.site.Site;
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,9 @@ final class UnreadRequests {
 
   private int caution = CAUTION_MIN;
 
+  /** True if a further request could overtake those that are unread. */
+  private boolean isAwaited;
+
   UnreadRequests(Feed feed) {
     this.feed = feed;
     this.site = feed.site;
@@ -109,6 +113,7 @@ final class UnreadRequests {
   boolean hasRoomFor(Request next) {
     return isEmpty()
         || (cautious == 0
+            && !isAwaited
             && !isUnordered
             && requests.size() < Feed.WINDOW
             && bytes + next.payload().length <= Feed.WINDOW_BYTES);
@@ -117,11 +122,36 @@ final class UnreadRequests {
   void add(SentRequest sent) {
     assert isEmpty() || requests.getLast().request.offset() < sent.request.offset()
         : "requests are sent in the log's order";
+    isAwaited &= !isEmpty();
     requests.add(sent);
     isCounted = false;
     bytes += sent.request.payload().length;
     cautious = Math.max(0, cautious - 1);
     probes.begin();
+  }
+
+  /** True if a whole window of requests may be under way. */
+  boolean isTrusting() {
+    return cautious == 0 && !isUnordered;
+  }
+
+  /** True if none has a reply, and each reply will be known for its own request's. */
+  boolean areInTurn() {
+    for (SentRequest each : requests) {
+      if (each.isRead || each.datagrams > 0 || each.followsCopy || each.isInherited) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  void forEach(Consumer<SentRequest> action) {
+    requests.forEach(action);
+  }
+
+  /** The next request waits until all these are read. */
+  void awaitAll() {
+    isAwaited = true;
   }
 
   /** Drops the oldest requests, as far as they are known to be read. */

@@ -61,6 +61,11 @@ public final class HostSupervisor extends HostPart {
     return isFed() && feed.isInStep();
   }
 
+  /** From then on the latest look is too old for the host to get a request. */
+  public long freshUntilNs() {
+    return looks.staleNs();
+  }
+
   /** True while it reads or writes one of the saved states. */
   public boolean usesStates() {
     return saves.isUnderWay() || life.phase() == Phase.LOADING;

@@ -34,6 +34,10 @@ final class LookTimes {
     return nowNs < staleNs;
   }
 
+  long staleNs() {
+    return staleNs;
+  }
+
   void looked(long askedNs, long nowNs) {
     seenNs = askedNs;
     // One slow look may have been a pause. A keeper that is always slow must not stop the feed.

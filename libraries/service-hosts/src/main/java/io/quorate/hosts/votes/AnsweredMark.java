@@ -66,6 +66,16 @@ public final class AnsweredMark {
     return request < inherited;
   }
 
+  long inherited() {
+    return inherited;
+  }
+
+  /** The fast path has answered requests below this offset for a former process. */
+  public void inherit(long offset) {
+    inherited = Math.max(inherited, offset);
+    answered(offset - 1);
+  }
+
   void answered(long request) {
     site.output.setRegister(register, Math.max(request + 1, site.output.register(register)));
   }

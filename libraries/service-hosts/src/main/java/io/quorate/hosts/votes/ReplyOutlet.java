@@ -52,7 +52,7 @@ final class ReplyOutlet {
     minorityNs = 2 * option.hosts.cardinality() > site.hosts.size() ? minorityNs : site.nowNs();
     unsureNs = poll.unsure.isEmpty() ? unsureNs : site.nowNs();
     long sinceNs = poll.openedNs - site.lateNs; // A poll may get its majority much later.
-    if (minorityNs < sinceNs && unsureNs < sinceNs) {
+    if (!mayHaveCopies(poll.openedNs)) {
       return false;
     }
     Map<Integer, Option> earlier = new TreeMap<>();
@@ -71,6 +71,11 @@ final class ReplyOutlet {
       }
     }
     return false;
+  }
+
+  /** False if no reply of a poll that opens at this time can be a copy. */
+  boolean mayHaveCopies(long openedNs) {
+    return Math.max(minorityNs, unsureNs) >= openedNs - site.lateNs;
   }
 
   void send(Poll poll, Option option) {

@@ -70,6 +70,17 @@ public final class ReplyVotes {
 
   private long bytes;
 
+  /** The fast path has counted every vote on the requests from this offset on. */
+  private long touchedBelow;
+
+  /** True during a vote that the fast path has counted; and if the client has got its reply. */
+  private boolean isRepeating;
+
+  private boolean isAnswered;
+
+  private final EqualVotes equal = new EqualVotes(POLLS_MAX);
+  private boolean hasCounts;
+
   public ReplyVotes(Site site, int answeredRegister) {
     this.site = site;
     this.firstSize = site.sizeOf(View.FIRST);
@@ -86,6 +97,65 @@ public final class ReplyVotes {
 
   /** Takes a vote on the request with this number, of the client at this socket. */
   public void take(Vote vote, long socket, long number) {
+    if (isRepeating && !polls.containsKey(vote.request())) {
+      countEqual(vote, socket, number);
+      return;
+    }
+    touchedBelow = isRepeating ? touchedBelow : Math.max(touchedBelow, vote.request() + 1);
+    if (hasCounts && vote.mayDiffer()) {
+      openAll(); // The datagram may be a copy of an earlier reply.
+    }
+    EqualVotes.Count count = equal.at(number);
+    if (count != null && count.first.request() == vote.request()) {
+      open(count);
+    }
+    take(vote, socket, number, site.nowNs());
+  }
+
+  private void countEqual(Vote vote, long socket, long number) {
+    EqualVotes.Count count = equal.at(number);
+    if (count != null && count.first.request() == vote.request()) {
+      count.voters.addAll(vote.voters());
+    } else {
+      if (count != null) {
+        forgotten = Math.max(forgotten, count.first.request() + 1);
+        if (count.isAnswered) {
+          answered.add(count.number);
+        }
+      }
+      count = equal.open(vote, socket, number, site.nowNs());
+      hasCounts = true;
+      disputes.opened();
+    }
+    for (Voter voter : vote.voters()) {
+      heard(voter, vote.request());
+    }
+    if (isAnswered) {
+      count.isAnswered = true;
+      mark.answered(vote.request());
+    }
+  }
+
+  /** Makes a poll of the fast path's count. */
+  private void open(EqualVotes.Count count) {
+    boolean wasAnswered = isAnswered;
+    equal.remove(count);
+    isAnswered = count.isAnswered;
+    take(count.joined(), count.socket, count.number, count.openedNs);
+    isAnswered = wasAnswered;
+  }
+
+  private void openAll() {
+    equal.all().forEach(this::open);
+    hasCounts = false;
+  }
+
+  private void heard(Voter voter, long request) {
+    latest[voter.host()] = Math.max(latest[voter.host()], request);
+    silent.clear(voter.host());
+  }
+
+  private void take(Vote vote, long socket, long number, long openedNs) {
     Poll poll = polls.get(vote.request());
     if (poll == null
         && (mark.isInherited(vote.request())
@@ -94,7 +164,7 @@ public final class ReplyVotes {
       return;
     }
     if (poll == null) {
-      poll = new Poll(vote.request(), number, socket, site.nowNs());
+      poll = new Poll(vote.request(), number, socket, openedNs);
       polls.put(poll.request, poll);
       timed.add(poll);
       disputes.opened();
@@ -117,11 +187,34 @@ public final class ReplyVotes {
     }
   }
 
+  /** Runs {@code vote}, which takes a vote that the fast path has counted already. */
+  public void repeat(boolean hasAnswered, Runnable vote) {
+    isRepeating = true;
+    isAnswered = hasAnswered;
+    vote.run();
+    isRepeating = false;
+    isAnswered = false;
+  }
+
+  /** The offset from which the fast path may decide polls, since it has seen all their votes. */
+  public long untouchedFrom() {
+    return Math.max(Math.max(touchedBelow, forgotten), mark.inherited());
+  }
+
+  /** True if a majority of equal votes is all that a reply needs. */
+  public boolean isRoutine() {
+    return site.isByMajority() && !outlet.mayHaveCopies(site.nowNs());
+  }
+
+  /** The majority of the first view. */
+  public int quorum() {
+    return site.quorumOf(firstSize);
+  }
+
   private void count(Poll poll, Voter voter, Vote vote, byte @Nullable [] payload) {
     poll.voters.putIfAbsent(voter.host(), voter);
     poll.isExempt |= vote.isOfStep() && vote.mayDiffer();
-    latest[voter.host()] = Math.max(latest[voter.host()], poll.request);
-    silent.clear(voter.host());
+    heard(voter, poll.request);
     if (vote.mayDiffer()) {
       poll.unsure.set(voter.host());
     }
@@ -151,6 +244,9 @@ public final class ReplyVotes {
   }
 
   public void take(Note.Unproven note) {
+    if (hasCounts) {
+      openAll();
+    }
     Poll poll = polls.get(note.request());
     if (poll != null) {
       disputes.compare(poll, note);
@@ -167,6 +263,12 @@ public final class ReplyVotes {
 
   /** Ends the polls whose patience has run out; returns when to call again. */
   public long pump() {
+    EqualVotes.Count late = equal.oldestOpen();
+    for (;
+        late != null && site.nowNs() - late.openedNs >= site.patienceNs;
+        late = equal.oldestOpen()) {
+      open(late);
+    }
     while (!timed.isEmpty() && isOverdue(timed.getFirst())) {
       Poll poll = timed.removeFirst();
       decide(poll);
@@ -178,6 +280,7 @@ public final class ReplyVotes {
       }
     }
     long dueNs = Math.min(disputes.pump(), Math.min(askForVotes(), mark.pump()));
+    dueNs = late == null ? dueNs : Math.min(dueNs, late.openedNs + site.patienceNs);
     return timed.isEmpty() ? dueNs : Math.min(dueNs, timed.getFirst().openedNs + site.patienceNs);
   }
 
@@ -294,6 +397,8 @@ public final class ReplyVotes {
       return;
     }
     mark.answered(poll.request);
-    outlet.send(poll, option);
+    if (!isAnswered) {
+      outlet.send(poll, option);
+    }
   }
 }

@@ -44,6 +44,15 @@ public final class Programs {
    */
   public static final int GATHER = LAST + 2;
 
+  /** The fast path has wrapped a client's packet in this frame. No flow can name this one. */
+  public static final int STAMPED = LAST + 3;
+
+  /** The fast path has proposed this frame's value. No flow can name this one. */
+  public static final int PROPOSED = LAST + 4;
+
+  /** The leader proposes the requests that wait for a batch. No flow can name this one. */
+  public static final int WAITING = LAST + 5;
+
   private static final Set<EtherType> CONTROL =
       Collections.unmodifiableSet(
           EnumSet.complementOf(
