@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.tally.Comparison;
 import io.quorate.fabric.tally.Counting;
+import io.quorate.ovs.run.LiveRunDirectory;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -26,6 +27,10 @@ import picocli.CommandLine.Parameters;
     })
 final class CompareVerb implements Callable<Integer> {
 
+  private static final String NO_COUNTS =
+      "not compared   the counts of flows, since the fast path sends other frames; for them, run"
+          + " with --no-fast-path\n";
+
   private final Console console;
 
   @Parameters(index = "0", paramLabel = "RUN", description = "Directory of the first run.")
@@ -43,11 +48,13 @@ final class CompareVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Comparison found = Comparison.of(run, other);
+    boolean comparesCounts =
+        !LiveRunDirectory.usedFastPath(run) && !LiveRunDirectory.usedFastPath(other);
+    Comparison found = Comparison.of(run, other, comparesCounts);
     if (json) {
-      console.out().printJson(json(found));
+      console.out().printJson(json(found, comparesCounts));
     } else {
-      console.out().print(text(found));
+      console.out().print(text(found, comparesCounts));
     }
     if (found.agrees()) {
       return ExitCode.FINE;
@@ -64,21 +71,23 @@ final class CompareVerb implements Callable<Integer> {
     return ExitCode.UNKNOWN;
   }
 
-  private static String text(Comparison found) {
-    StringBuilder text = new StringBuilder();
-    int requests = found.entries(Counting.REQUESTS);
-    int both = found.entries(Counting.BOTH);
-    text.append(
-        "flows          %s entries that count requests; %s that count heartbeats too, %s%n"
-            .formatted(
-                requests,
-                both,
-                found.beatsEqual()
-                    ? "all compared, because the heartbeat counts are equal"
-                    : "not compared, because the heartbeat counts differ"));
-    text.append(
-        "not compared   %s for heartbeats only, %s for ARP and ping%n"
-            .formatted(found.entries(Counting.BEATS), found.entries(Counting.HOSTS)));
+  private static String counts(Comparison found) {
+    return """
+    flows          %s entries that count requests; %s that count heartbeats too, %s
+    not compared   %s for heartbeats only, %s for ARP and ping
+    """
+        .formatted(
+            found.entries(Counting.REQUESTS),
+            found.entries(Counting.BOTH),
+            found.beatsEqual()
+                ? "all compared, because the heartbeat counts are equal"
+                : "not compared, because the heartbeat counts differ",
+            found.entries(Counting.BEATS),
+            found.entries(Counting.HOSTS));
+  }
+
+  private static String text(Comparison found, boolean comparesCounts) {
+    StringBuilder text = new StringBuilder(comparesCounts ? counts(found) : NO_COUNTS);
     text.append(
         "slots          %s %s the same%n"
             .formatted(found.slots(), found.slots() == 1 ? "value" : "values"));
@@ -87,9 +96,10 @@ final class CompareVerb implements Callable<Integer> {
     return text.toString();
   }
 
-  private static String json(Comparison found) {
+  private static String json(Comparison found, boolean comparesCounts) {
     Map<String, Object> object = new LinkedHashMap<>();
     object.put("agree", found.agrees());
+    object.put("counts-compared", comparesCounts);
     object.put("heartbeats-equal", found.beatsEqual());
     object.put("entries-of-requests", found.entries(Counting.REQUESTS));
     object.put("entries-of-both", found.entries(Counting.BOTH));

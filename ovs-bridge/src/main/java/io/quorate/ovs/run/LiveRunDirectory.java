@@ -12,11 +12,13 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.measure.MeasuredLines;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,6 +115,18 @@ public final class LiveRunDirectory implements AutoCloseable {
   /** The version of the program that made a live run. */
   public static String version(Path directory) {
     return field(directory, "version", ProgramVersion.FIRST);
+  }
+
+  /** True for a live run in which the fast path has taken requests. */
+  public static boolean usedFastPath(Path directory) {
+    String label = Label.FAST_PATH.word();
+    return isOne(directory)
+        && read(
+            directory,
+            fields ->
+                fields.has("figures")
+                    && fields.object("figures").has(label)
+                    && fields.object("figures").text(label).startsWith(FastPathStatus.USED));
   }
 
   static String field(Path directory, String key, String absent) {

@@ -20,8 +20,10 @@ import io.quorate.fixture.Patience;
 import io.quorate.openflow.OpenFlowSwitch;
 import io.quorate.openflow.SwitchAction;
 import io.quorate.ovs.Live;
+import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.record.Input;
 import io.quorate.ovs.record.InputLogReader;
+import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.paxos.wire.EtherType;
@@ -71,6 +73,17 @@ final class AgreementTest {
   }
 
   @Test
+  void withTheFastPathTheEntriesAndTheSlotsAreTheSame() throws IOException {
+    try (TestFabric standing = new TestFabric(CALM, LinkMode.EMULATED)) {
+      Comparison found = compare(standing);
+
+      assertThat(LiveRunDirectory.usedFastPath(standing.lastRun())).isTrue();
+      assertThat(found.differences()).isEmpty();
+      assertThat(found.slots()).isEqualTo(REQUESTS);
+    }
+  }
+
+  @Test
   void whereHeartbeatsAreSentEveryEntryThatCountsRequestsCountsTheSame() throws IOException {
     Comparison found = compare(patient("wan-three.yaml"));
 
@@ -90,7 +103,7 @@ final class AgreementTest {
   /** On a busy machine the leader repeats its JOIN, and its first heartbeat can overtake that. */
   @Test
   void aLateJoinOfTheLeaderNeitherBlocksTheRunNorChangesItsCounts() throws IOException {
-    try (TestFabric standing = new TestFabric(CALM, LinkMode.EMULATED);
+    try (TestFabric standing = withoutFastPath(CALM);
         OpenFlowSwitch s2 = standing.live.dial("S2", Patience.LIMIT)) {
       Path inputs = RunFile.INPUTS.in(standing.live.runDirectory()).resolve("S3-0-1.inputs");
       Fabric fabric = standing.live.fabric();
@@ -142,9 +155,16 @@ final class AgreementTest {
     return Files.writeString(directory.resolve(shipped), patient).toString();
   }
 
+  private static TestFabric withoutFastPath(String fabric) throws IOException {
+    LaunchOptions options = new LaunchOptions(PortKind.FFM, TestFabric.SEED, true);
+    return new TestFabric(fabric, LinkMode.EMULATED, options.withFastPath(false), _ -> {});
+  }
+
   private Comparison compare(String fabric) throws IOException {
-    try (TestFabric standing = new TestFabric(fabric, LinkMode.EMULATED)) {
-      return compare(standing);
+    try (TestFabric standing = withoutFastPath(fabric)) {
+      Comparison found = compare(standing);
+      assertThat(LiveRunDirectory.usedFastPath(standing.lastRun())).isFalse();
+      return found;
     }
   }
 
@@ -162,6 +182,7 @@ final class AgreementTest {
     try (RunDirectory run = RunDirectory.create(simulated, scenario)) {
       run.finish(Run.execute(scenario, run.outputs(), status -> {}, Budget.of(Patience.LIMIT)));
     }
-    return Comparison.of(simulated, standing.lastRun());
+    Path real = standing.lastRun();
+    return Comparison.of(simulated, real, !LiveRunDirectory.usedFastPath(real));
   }
 }

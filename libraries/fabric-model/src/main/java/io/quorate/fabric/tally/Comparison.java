@@ -62,6 +62,11 @@ public record Comparison(
    * @throws BadFile if either is not a finished run, or their fabrics differ
    */
   public static Comparison of(Path run, Path other) {
+    return of(run, other, true);
+  }
+
+  /** Without {@code comparesCounts}, only the entries and the logs must agree. */
+  public static Comparison of(Path run, Path other, boolean comparesCounts) {
     Fabric fabric = fabric(run);
     if (!isSame(fabric, fabric(other))) {
       throw BadFile.whole(
@@ -69,7 +74,8 @@ public record Comparison(
           "is a run of a different fabric from " + run,
           "give two runs of the same fabric");
     }
-    return new Comparing(FlowPlan.isLarge(fabric)).compare(run, other, switchNames(fabric));
+    return new Comparing(FlowPlan.isLarge(fabric))
+        .compare(run, other, switchNames(fabric), comparesCounts);
   }
 
   /** Compares rewritten files, because versions may format the same fabric differently. */
@@ -118,7 +124,7 @@ public record Comparison(
       this.isLarge = isLarge;
     }
 
-    Comparison compare(Path run, Path other, Set<String> switchNames) {
+    Comparison compare(Path run, Path other, Set<String> switchNames, boolean comparesCounts) {
       slots(SlotsFile.read(run), SlotsFile.read(other));
       flows(FlowsFile.read(run, switchNames), FlowsFile.read(other, switchNames));
       boolean beatsEqual =
@@ -132,7 +138,7 @@ public record Comparison(
               case BOTH -> beatsEqual;
               case BEATS, HOSTS, RETURNS -> false;
             };
-        if (demanded && !pair.isEqual()) {
+        if (comparesCounts && demanded && !pair.isEqual()) {
           differ(
               "%s %s: packet counts %s and %s"
                   .formatted(
