@@ -155,6 +155,7 @@ final class AttachRunOptions {
           "the built-in servers speak only kv and redis",
           "start your servers and add --own-servers");
     }
+    ScenarioOptions.requireStorable(parsed);
     OfferedRate.requirePossible(parsed, 1, parsed.protocol(), durationNs);
     return parsed;
   }

@@ -23,6 +23,7 @@ import io.quorate.fabric.run.ProvidedController;
 import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.server.ServiceSource;
+import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.sim.swarm.DrawnServers;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -226,7 +227,18 @@ sealed class ScenarioOptions permits SimulatorOptions {
   private void checkPaxos(Console console, Fabric fabric, String fabricName, Workload asked) {
     new RoundTrips(fabric).warnings().forEach(each -> console.complain("warning: " + each));
     requireDatagrams(fabric, asked);
+    requireStorable(asked);
     requireAnswers(fabric, fabricName, asked);
+  }
+
+  /** Parsing allows longer values, since saved runs may have them. */
+  static void requireStorable(Workload asked) {
+    if (asked.protocol() == Protocol.KEY_VALUE && asked.valueBytes() > KeyValueMachine.WORD_MAX) {
+      throw BadFile.whole(
+          "--workload bytes=" + asked.valueBytes(),
+          "the service kv would refuse every such value",
+          "write at most " + KeyValueMachine.WORD_MAX + ", or use the workload memcached or redis");
+    }
   }
 
   private void requireNoService(String fabricName, String why) {
@@ -276,7 +288,11 @@ sealed class ScenarioOptions permits SimulatorOptions {
           throw BadFile.whole(
               fabricName, why, "fix the fabric; temporary failures belong in a fault file");
         });
-    new TrialRun(calm, fabricName).requireAnswers();
+    TrialRun trial = new TrialRun(calm, fabricName);
+    if (service == null && !ProvidedStore.isIn(fabric)) {
+      trial.requireRoom();
+    }
+    trial.requireAnswers();
   }
 
   /** Other protocols than ours need service hosts that speak them. */

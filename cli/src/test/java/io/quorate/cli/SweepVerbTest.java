@@ -230,6 +230,39 @@ final class SweepVerbTest {
     Invocation call = sweep(POD + " --baseline unreplicated --vary clients=1 --faults " + crash);
 
     assertThat(call.out()).contains("has lost its state", "requests that got no answer");
+    assertThat(figure(table("points.csv").getFirst(), "longest-wait-ms")).isBetween(14.0, 16.0);
+  }
+
+  @Test
+  void theTablesCountUnansweredRequests() throws IOException {
+    Path crash = Files.writeString(temp.resolve("crash.yaml"), "faults: [{at: 8ms, crash: leader}]");
+
+    Invocation call = sweep(POD + " --baseline unreplicated --vary rate=20000 --faults " + crash);
+
+    Map<String, String> row = table("points.csv").getFirst();
+    assertThat(figure(row, "requests-unanswered") / figure(row, "requests-measured"))
+        .isCloseTo(2 / 3.0, within(0.1));
+    assertThat(call.out()).containsPattern("(?s)unanswered.* \\d\\d\\.\\d%");
+  }
+
+  /** A value of 500 bytes leaves no room for a second one. */
+  @Test
+  void refusedRequestsAreCountedAndAreNoThroughput() throws IOException {
+    Invocation call =
+        sweep(POD + " --baseline switches --vary bytes=500 --workload kv:keys=1,reads=0,puts=0,cas=0,deletes=0");
+
+    Map<String, String> row = table("points.csv").getFirst();
+    assertThat(figure(row, "requests-refused")).isPositive().isEqualTo(figure(row, "requests-measured"));
+    assertThat(row).containsEntry("answers-per-second", "0").containsEntry("p50-ms", "");
+    assertThat(call.out()).contains("100.0%", "would be longer than 512").doesNotContain("lower the load");
+  }
+
+  @Test
+  void aShortRunLeavesOutTheFirstRoundTripsToServers() throws IOException {
+    var _ = sweep(POD + " --baseline switches --vary clients=1 --set service.delivery=packets --duration 10ms");
+
+    Map<String, String> row = table("points.csv").getFirst();
+    assertThat(figure(row, "answers-per-second")).isCloseTo(1_000 / figure(row, "p50-ms"), within(20.0));
   }
 
   @Test
@@ -253,6 +286,8 @@ final class SweepVerbTest {
           --vary paxos.bacth=1,2            | did you mean "batch"?
           --vary clients=1,2,0              | clients is out of range
           --vary paxos.leader=T1,T9         | no switch is called "T9"
+          --vary bytes=64,513               | would refuse every such value
+          --vary bytes=64,500 --set mtu=600 | do not fit a message
           --vary clients=1,1                | has a value twice
           --vary rate=10,000                | write 10000 for 10,000
           --vary clients                    | is not of the form

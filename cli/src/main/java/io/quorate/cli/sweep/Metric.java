@@ -16,6 +16,8 @@ enum Metric {
   MAX("max-ms", 1e6, "latency-ns", "max"),
   LONGEST_WAIT("longest-wait-ms", 1e6, "longest-wait-ns"),
   REQUESTS("requests-measured", 1, "measured", "requests"),
+  UNANSWERED("requests-unanswered", 1, "measured", "unanswered"),
+  REFUSED("requests-refused", 1, "measured", "refused"),
   RETRIES("retries", 1, "retries"),
   REPEATED("messages-repeated", 1, "messages-repeated"),
   FRAMES_LOST("frames-lost", 1, "frames-lost");
@@ -51,10 +53,9 @@ enum Metric {
         : OptionalDouble.empty();
   }
 
-  /** Without an answer, a run's latencies are all 0. */
+  /** If no request was served, a run's latencies are all 0. */
   private static boolean hasAnswers(JsonObject summary) {
-    return summary.has("measured")
-        && summary.object("measured").number("unanswered")
-            < summary.object("measured").number("requests");
+    return UNANSWERED.in(summary).orElse(0) + REFUSED.in(summary).orElse(0)
+        < REQUESTS.in(summary).orElse(0);
   }
 }

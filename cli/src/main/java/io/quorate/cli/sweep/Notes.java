@@ -29,6 +29,7 @@ final class Notes {
             Notes::ignored,
             Notes::losses,
             Notes::troubles,
+            Notes::refusals,
             Notes::gaps,
             Sample::remarks)) {
       Map<String, List<PointResult>> places = new LinkedHashMap<>();
@@ -132,9 +133,18 @@ final class Notes {
         : List.of();
   }
 
+  private static List<String> refusals(Sample run) {
+    return run.summary().has("first-refusal")
+        ? List.of(
+            "throughput and latency leave out requests that were refused with \"%s\""
+                .formatted(run.summary().text("first-refusal")))
+        : List.of();
+  }
+
   private static List<String> gaps(Sample run) {
     if (run.figure(Metric.P50).isEmpty()) {
-      return run.verdict() == Sample.Verdict.ERROR
+      // Another line says why such a run has no latency.
+      return run.summary().names().isEmpty() || run.figure(Metric.REFUSED).orElse(0) > 0
           ? List.of()
           : List.of(
               "no request after the warm-up was answered; lower the load, or raise --duration");
@@ -149,7 +159,7 @@ final class Notes {
     if (longestMs > window.number("from-ns") / 1e6
         && longestMs > run.figure(Metric.MAX).orElse(longestMs)) {
       notes.add(
-          "a request that is not in the latency waited longer than all that are; see longest-wait-ms");
+          "the longest wait was that of a request that was not measured; see longest-wait-ms");
     }
     if (!run.isOverloaded() && windowMs < ROUND_TRIPS_MIN * run.figure(Metric.P50).orElseThrow()) {
       notes.add(

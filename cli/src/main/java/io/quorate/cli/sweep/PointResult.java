@@ -35,6 +35,11 @@ record PointResult(List<Sample> samples) {
     return Range.of(samples.stream().flatMapToDouble(each -> each.figure(metric).stream()));
   }
 
+  /** The sum of a count over the runs. */
+  double total(Metric metric) {
+    return samples.stream().mapToDouble(each -> each.figure(metric).orElse(0)).sum();
+  }
+
   long intervalNs() {
     return samples.stream().mapToLong(Sample::intervalNs).max().orElseThrow();
   }

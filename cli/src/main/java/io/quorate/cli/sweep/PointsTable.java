@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The medians of a sweep's measured points, for people to read. */
 final class PointsTable {
@@ -21,6 +22,7 @@ final class PointsTable {
     if (results.hasPredictions()) {
       heading.addAll(List.of("predicted p50", "off by"));
     }
+    unserved(results).forEach(each -> heading.add(each.name().toLowerCase(Locale.ROOT)));
     heading.addAll(List.of("frames lost", "verdict"));
     List<List<String>> rows = new ArrayList<>(List.of(heading));
     results.measured().forEach(each -> rows.add(row(results, each)));
@@ -40,9 +42,26 @@ final class PointsTable {
               .findFirst()
               .orElse(NONE));
     }
+    unserved(results).forEach(each -> row.add(share(point, each)));
     row.add(median("%,.0f", point.range(Metric.FRAMES_LOST)));
     row.add(point.worst().verdict().word() + (point.isOverloaded() ? ", overloaded" : ""));
     return row;
+  }
+
+  /** The columns that only a sweep with such requests has. */
+  private static List<Metric> unserved(Results results) {
+    return Stream.of(Metric.UNANSWERED, Metric.REFUSED)
+        .filter(metric -> results.measured().stream().anyMatch(each -> each.total(metric) > 0))
+        .toList();
+  }
+
+  /** Of all runs together, since a median would hide a single run. */
+  private static String share(PointResult point, Metric metric) {
+    double percent = 100 * point.total(metric) / point.total(Metric.REQUESTS);
+    if (Double.isNaN(percent)) {
+      return NONE;
+    }
+    return percent > 0 && percent < 0.1 ? "<0.1%" : String.format(Locale.ROOT, "%.1f%%", percent);
   }
 
   private static String median(String format, Optional<Range> range) {

@@ -125,7 +125,7 @@ final class TrialCheck {
       throw inconclusive(result.problems().getFirst());
     }
     Measurement measured = result.measurement(scenario);
-    if (measured.unanswered() == measured.requests()) {
+    if (measured.served() == 0) {
       throw inconclusive("no request after the warm-up was answered");
     }
     return measured;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
-/** Answers a second, from the answers inside a window. Short windows get no rounding error. */
+/** Answers a second inside a window, without refusals. Short windows get no rounding error. */
 final class AnswerRate {
 
   private AnswerRate() {}
@@ -47,12 +47,21 @@ final class AnswerRate {
     return rate;
   }
 
+  /** An overloaded service works from the start, so the time before its first answer counts too. */
+  static double ofOverload(List<RequestTimes> services, Window window) {
+    return window.perSecond(
+        services.stream()
+            .flatMap(each -> answers(each, window, Request::host).values().stream())
+            .mapToLong(LongSummaryStatistics::getCount)
+            .sum());
+  }
+
   /** The times of the window's answers, for each process or host. */
   private static Map<Integer, LongSummaryStatistics> answers(
       RequestTimes service, Window window, ToIntFunction<Request> sender) {
     Map<Integer, LongSummaryStatistics> answers = new TreeMap<>();
     service.forEach(each -> {
-      if (each.isAnswered() && window.hasAnswer(each.endedNs())) {
+      if (each.isServed() && window.hasAnswer(each.endedNs())) {
         answers
             .computeIfAbsent(sender.applyAsInt(each), _ -> new LongSummaryStatistics())
             .accept(each.endedNs());

@@ -5,6 +5,7 @@ import static io.quorate.fabric.report.Line.object;
 import static io.quorate.fabric.report.RunLines.ms;
 
 import io.quorate.base.file.Units;
+import io.quorate.base.text.Printable;
 import io.quorate.check.history.History;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
@@ -23,6 +24,7 @@ public final class MeasuredLines {
   public static final List<Label> LABELS =
       List.of(
           Label.OPERATIONS,
+          Label.REFUSED,
           Label.MEASURED,
           Label.OFFERED,
           Label.THROUGHPUT,
@@ -37,6 +39,8 @@ public final class MeasuredLines {
           "operations",
           "answered",
           "retries",
+          "refused",
+          "first-refusal",
           "measured",
           "offered-per-second",
           "never-sent",
@@ -50,6 +54,8 @@ public final class MeasuredLines {
           "longest-wait-ns");
 
   private static final MathContext DIGITS = new MathContext(7);
+
+  private static final int REFUSAL_CHARS_MAX = 80;
 
   private final Measurement of;
 
@@ -72,7 +78,8 @@ public final class MeasuredLines {
     boolean hasRequests = of.load.histories().stream().anyMatch(each -> each.size() > 0);
     long waitNs = of.longestWaitNs();
     return List.of(
-        measured(hasRequests),
+        refused(),
+        measured(hasRequests).with("refused", of.refusedInRun),
         loop == null || of.requests() == 0 ? Line.NONE : offered(loop),
         of.requests() == 0 ? Line.NONE : throughput(),
         of.requests() == 0 ? Line.field("latency-ns", latencies()) : latency(),
@@ -83,11 +90,33 @@ public final class MeasuredLines {
             .when(hasRequests));
   }
 
+  private Line refused() {
+    String first = of.firstRefusal;
+    if (first == null) {
+      return Line.NONE;
+    }
+    String shown =
+        Printable.visible(first.substring(0, Math.min(first.length(), REFUSAL_CHARS_MAX)));
+    return Line.format(
+            Label.REFUSED,
+            "%s of the answers, which throughput and latency leave out; the first was \"%s\"",
+            of.refusedInRun,
+            shown)
+        .with("first-refusal", shown);
+  }
+
   private Line measured(boolean hasRequests) {
     Window window = of.window;
     if (of.requests() == 0) {
       String why = hasRequests ? "no request was sent after the warm-up" : "no request is known";
       return Line.of(Label.MEASURED, "nothing: " + why);
+    }
+    List<String> unserved = new ArrayList<>();
+    if (of.refused() > 0) {
+      unserved.add(of.refused() + " refused");
+    }
+    if (of.unanswered() > 0) {
+      unserved.add(of.unanswered() + " without an answer");
     }
     return Line.format(
             Label.MEASURED,
@@ -95,14 +124,15 @@ public final class MeasuredLines {
             counted(of.requests(), "request"),
             window.fromNs() / 1e9,
             window.toNs() / 1e9,
-            of.unanswered() == 0 ? "" : ", of these " + of.unanswered() + " without an answer")
+            unserved.isEmpty() ? "" : ", of these " + String.join(" and ", unserved))
         .with(
             "measured",
             object(
                 "from-ns", window.fromNs(),
                 "to-ns", window.toNs(),
                 "requests", of.requests(),
-                "unanswered", of.unanswered()));
+                "unanswered", of.unanswered(),
+                "refused", of.refused()));
   }
 
   private Line offered(OpenLoop loop) {
@@ -131,7 +161,7 @@ public final class MeasuredLines {
 
   private Line throughput() {
     double rate = of.answersPerSecond();
-    if (rate == 0 && of.unanswered() < of.requests()) {
+    if (rate == 0 && of.served() > 0) {
       return Line.of(Label.THROUGHPUT, "not measured: all answers came after the end of the load");
     }
     return Line.of(Label.THROUGHPUT, rate(rate) + " answers a second")
@@ -139,8 +169,12 @@ public final class MeasuredLines {
   }
 
   private Line latency() {
-    if (of.unanswered() == of.requests()) {
-      return Line.of(Label.LATENCY, "no answers").with("latency-ns", latencies());
+    if (of.served() == 0) {
+      String why =
+          of.sentInWindow == 0
+              ? "not measured: the clients were still sending the requests of the warm-up"
+              : of.refused() > 0 ? "no answers but refusals" : "no answers";
+      return Line.of(Label.LATENCY, why).with("latency-ns", latencies());
     }
     List<String> notes = new ArrayList<>();
     notes.add(of.load.kind() == Load.Kind.LIVE ? "real time" : "virtual time");

@@ -23,7 +23,10 @@ public final class Measurement {
   final Window window;
   private final Durations latencies;
   long answered;
-  private long sentInWindow;
+  long refusedInRun;
+  @Nullable String firstRefusal;
+  long sentInWindow;
+  private long refusedInWindow;
   private @Nullable OpenLoop openLoop;
 
   Measurement(Load load, MeasureOptions options) {
@@ -37,10 +40,15 @@ public final class Measurement {
     LongStream.Builder latenciesNs = LongStream.builder();
     forEach(each -> {
       answered += each.isAnswered() ? 1 : 0;
+      if (each.refusal() != null && refusedInRun++ == 0) {
+        firstRefusal = each.refusal();
+      }
       if (window.hasRequest(each.plannedNs())) {
         sentInWindow++;
-        if (each.isAnswered()) {
+        if (each.isServed()) {
           latenciesNs.add(each.latencyNs());
+        } else if (each.isAnswered()) {
+          refusedInWindow++;
         }
       }
     });
@@ -65,12 +73,22 @@ public final class Measurement {
     return sentInWindow + (loop == null ? 0 : loop.unsentInWindow());
   }
 
-  /** The measured requests that have no latency: given up, open at the end, or never sent. */
+  /** The measured requests that were given up, open at the end, or never sent. */
   public long unanswered() {
-    return requests() - latencies.count();
+    return requests() - served() - refused();
   }
 
-  /** The exact percentile by nearest rank; 0 if no measured request was answered. */
+  /** The measured requests whose answer was an error. */
+  public long refused() {
+    return refusedInWindow;
+  }
+
+  /** The other measured requests. The latencies are theirs. */
+  public long served() {
+    return latencies.count();
+  }
+
+  /** The exact percentile by nearest rank; 0 if no measured request was served. */
   public long latencyNs(double percent) {
     return latencies.percentileNs(percent);
   }
@@ -79,10 +97,15 @@ public final class Measurement {
     return latencies.meanNs();
   }
 
+  /** Refusals do not count. */
   public double answersPerSecond() {
-    return load.isOpenLoop()
-        ? AnswerRate.ofOpenLoop(services, window)
-        : AnswerRate.ofClosedLoop(services, window);
+    OpenLoop loop = openLoop();
+    if (loop == null) {
+      return AnswerRate.ofClosedLoop(services, window);
+    }
+    return loop.overload() == OpenLoop.Overload.SERVICE
+        ? AnswerRate.ofOverload(services, window)
+        : AnswerRate.ofOpenLoop(services, window);
   }
 
   /** The rate that was really planned in the window; 0 without a rate. */
@@ -96,11 +119,15 @@ public final class Measurement {
     return loop != null && loop.overload() != OpenLoop.Overload.NONE;
   }
 
-  /** Over the whole run, and also of requests that got no answer. */
+  /**
+   * Over the whole run. A request that never got an answer counts until the end of the load, since
+   * the time that a run allows for healing says nothing about the service.
+   */
   public long longestWaitNs() {
+    long loadEndNs = Math.min(load.durationNs(), load.endNs());
     if (!load.isOpenLoop()) {
       return load.histories().stream()
-          .flatMap(each -> ClientWait.in(each, load.endNs(), (_, _, _) -> {}).stream())
+          .flatMap(each -> ClientWait.in(each, loadEndNs, (_, _, _) -> {}).stream())
           .mapToLong(ClientWait::ns)
           .max()
           .orElse(0);
@@ -108,7 +135,7 @@ public final class Measurement {
     OpenLoop loop = openLoop();
     long[] longestNs = {loop == null ? 0 : loop.unsentWaitNs()};
     forEach(each -> {
-      long endNs = each.endedNs() == RequestTimes.NEVER ? load.endNs() : each.endedNs();
+      long endNs = each.endedNs() == RequestTimes.NEVER ? loadEndNs : each.endedNs();
       longestNs[0] = Math.max(longestNs[0], endNs - each.plannedNs());
     });
     return longestNs[0];
@@ -127,7 +154,7 @@ public final class Measurement {
     long[] counts = new long[Math.clamp(intervals, 0, MeasureOptions.INTERVALS_MAX)];
     long endNs = counts.length * intervalNs;
     forEach(each -> {
-      if (each.isAnswered() && each.endedNs() < endNs) {
+      if (each.isServed() && each.endedNs() < endNs) {
         counts[(int) (each.endedNs() / intervalNs)]++;
       }
     });

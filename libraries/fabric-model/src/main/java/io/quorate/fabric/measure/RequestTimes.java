@@ -1,6 +1,7 @@
 package io.quorate.fabric.measure;
 
 import io.quorate.base.random.SeededRandom;
+import io.quorate.check.history.Call;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
 import io.quorate.check.history.Operation;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** When each request to one service was planned, was sent and ended. */
 final class RequestTimes {
@@ -21,9 +24,13 @@ final class RequestTimes {
   /** The end of a request that was open when the run ended. */
   static final long NEVER = Long.MAX_VALUE;
 
+  private static final Pattern ERROR = Pattern.compile("error($|[ :])");
+
   /**
    * @param host the place of the process's host among the client hosts
    * @param plannedNs equals {@code sentNs} in a closed loop
+   * @param isAnswered also if the answer is a refusal
+   * @param refusal the answer, if it is an error
    */
   record Request(
       int process,
@@ -32,7 +39,13 @@ final class RequestTimes {
       long sentNs,
       long endedNs,
       Outcome outcome,
-      boolean isAnswered) {
+      boolean isAnswered,
+      @Nullable String refusal) {
+
+    /** Only such a request counts for throughput and latency. */
+    boolean isServed() {
+      return isAnswered && refusal == null;
+    }
 
     long latencyNs() {
       return endedNs - plannedNs;
@@ -110,6 +123,8 @@ final class RequestTimes {
     for (int id = 0; id < history.size(); id++) {
       Operation each = history.operation(id);
       Outcome outcome = each.call().outcome();
+      boolean isAnswered =
+          outcome == Outcome.OK || (outcome == Outcome.FAIL && load.kind() != Load.Kind.NODES);
       visitor.accept(
           new Request(
               each.process(),
@@ -118,9 +133,22 @@ final class RequestTimes {
               each.invokedNs(),
               each.returnedNs() == Event.NO_TIME ? NEVER : each.returnedNs(),
               outcome,
-              outcome == Outcome.OK
-                  || (outcome == Outcome.FAIL && load.kind() != Load.Kind.NODES)));
+              isAnswered,
+              isAnswered ? refusal(id, each.call()) : null));
     }
+  }
+
+  /** A call with a key has a stored value as its output, and any other has the whole answer. */
+  private @Nullable String refusal(int id, Call call) {
+    Object answer =
+        call.outcome() == Outcome.FAIL
+            ? history.errorOf(id)
+            : call.key() == null ? call.output() : null;
+    return answer instanceof String text
+            && text.startsWith("error")
+            && ERROR.matcher(text).lookingAt()
+        ? text
+        : null;
   }
 
   /** Visits the planned times before {@code untilNs} of the requests that were never sent. */

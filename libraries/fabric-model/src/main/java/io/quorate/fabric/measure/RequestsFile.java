@@ -1,5 +1,6 @@
 package io.quorate.fabric.measure;
 
+import io.quorate.check.history.Outcome;
 import io.quorate.fabric.measure.RequestTimes.Request;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,8 +36,10 @@ public final class RequestsFile {
     boolean isOpen = request.endedNs() == RequestTimes.NEVER;
     String outcome =
         switch (request.outcome()) {
-          case OK -> "ok";
-          case FAIL -> "fail";
+          case OK, FAIL ->
+              request.refusal() != null
+                  ? "refused"
+                  : request.outcome() == Outcome.OK ? "ok" : "fail";
           case INFO -> isOpen ? "open" : "given-up";
         };
     String row =
@@ -45,7 +48,7 @@ public final class RequestsFile {
             Long.toString(request.plannedNs()),
             Long.toString(request.sentNs()),
             isOpen ? "" : Long.toString(request.endedNs()),
-            request.isAnswered() ? Long.toString(request.latencyNs()) : "",
+            request.isServed() ? Long.toString(request.latencyNs()) : "",
             outcome,
             client);
     try {

@@ -13,6 +13,9 @@ record Window(long fromNs, long toNs) {
   /** The default warm-up is the first of so many parts of the load. */
   private static final int PARTS = 10;
 
+  /** The first two round trips to a server take less in a data centre. */
+  private static final long HOLD_NS_MAX = 20_000_000;
+
   static Window of(Load load, List<RequestTimes> services, MeasureOptions options) {
     LongSummaryStatistics planned = new LongSummaryStatistics();
     LongSummaryStatistics ended = new LongSummaryStatistics();
@@ -36,7 +39,7 @@ record Window(long fromNs, long toNs) {
     Long givenNs = options.warmUpNs();
     long fromNs = startNs + (givenNs == null ? (endNs - startNs) / PARTS : givenNs);
     if (givenNs == null && workload != null) {
-      fromNs = Math.max(fromNs, serversKnownNs(load, services, startNs + (endNs - startNs) / 2));
+      fromNs = Math.max(fromNs, serversKnownNs(load, services, startNs, endNs));
     }
     // The default must not leave out the only requests.
     boolean hidesAll = givenNs == null && !load.isOpenLoop() && planned.getMax() < fromNs;
@@ -45,15 +48,20 @@ record Window(long fromNs, long toNs) {
 
   /**
    * After its server's first reply, a switch holds the next request back for some milliseconds, to
-   * see where that reply ends. Returns when this is over, or 0 if that is after the limit.
+   * see where that reply ends. Returns when this is over, or 0 if that took so long that an outage
+   * would be left out, or if no whole round trip follows.
    */
-  private static long serversKnownNs(Load load, List<RequestTimes> services, long limitNs) {
+  private static long serversKnownNs(
+      Load load, List<RequestTimes> services, long startNs, long endNs) {
     long knownNs = 0;
     for (int i = 0; i < services.size(); i++) {
       if (load.fabric().services().get(i).service().delivery() == Service.Delivery.PACKETS) {
         RequestTimes service = services.get(i);
         long secondNs = firstEndNs(service, firstEndNs(service, Long.MIN_VALUE));
-        knownNs = Math.max(knownNs, secondNs <= limitNs ? secondNs : 0);
+        boolean isEarly =
+            secondNs - startNs <= (endNs - startNs) / 2
+                || (secondNs - startNs <= HOLD_NS_MAX && firstEndNs(service, secondNs) <= endNs);
+        knownNs = Math.max(knownNs, isEarly ? secondNs : 0);
       }
     }
     return knownNs;

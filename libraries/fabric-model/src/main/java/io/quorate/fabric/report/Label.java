@@ -55,6 +55,11 @@ public enum Label {
       Part.EVERY_RUN,
       "long wait",
       "How long a client waited, from when, and [why](../test/runs.md#why-clients-waited). It is no part of the verdict."),
+  REFUSED(
+      Part.EVERY_RUN,
+      "refused",
+      "The answers that were [errors](../files/workload.md#what-is-measured). They are no part of"
+          + " the verdict."),
   MEASURED(
       Part.EVERY_RUN,
       "measured",

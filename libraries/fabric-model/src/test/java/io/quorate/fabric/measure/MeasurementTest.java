@@ -111,7 +111,7 @@ class MeasurementTest {
 
     assertThat(report(usual).text()).contains("leaves out 2 requests without an answer");
     assertThat(report(usual).json()).contains("\"requests\":3,\"unanswered\":2");
-    assertThat(usual.longestWaitNs()).isEqualTo(1_500 * MS);
+    assertThat(usual.longestWaitNs()).as("until the end of the load").isEqualTo(500 * MS);
     assertThat(temp.resolve("requests.csv"))
         .hasContent(
             """
@@ -120,6 +120,28 @@ class MeasurementTest {
             300000000,300000000,400000000,,given-up,c1.0
             500000000,500000000,,,open,c2.1
             """);
+  }
+
+  @Test
+  void aRefusalIsNeitherThroughputNorLatency(@TempDir Path temp) throws IOException {
+    history.invoke(0, "get", "k", null, 100 * MS);
+    history.ok(0, "error in a stored value", 110 * MS);
+    history.invoke(0, "cas", "k", List.of("a", "b"), 200 * MS);
+    history.fail(0, "fail c", 210 * MS);
+    history.invoke(0, "put", "k", "long", 300 * MS);
+    history.fail(0, "error too long", 301 * MS);
+    history.invoke(0, "request", "compact 9", 350 * MS);
+    history.ok(0, "error: a future revision", 351 * MS);
+
+    Measurement all = measured(Workload.DEFAULT, 0L);
+    RequestsFile.write(all, temp);
+
+    assertThat(all.answersPerSecond()).isEqualTo(2);
+    assertThat(all.latencyNs(1)).isEqualTo(10 * MS);
+    assertThat(all.answersOverTime()).containsExactly(2L, 0L);
+    assertThat(report(all).text()).contains("of these 2 refused", "\"error too long\"");
+    assertThat(report(all).json()).contains("\"requests\":4,\"unanswered\":0,\"refused\":2");
+    assertThat(temp.resolve("requests.csv")).content().contains("301000000,,refused,c1.0");
   }
 
   @Test
