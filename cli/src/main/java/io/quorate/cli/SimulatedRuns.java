@@ -14,6 +14,8 @@ import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.trace.TraceEvent;
+import io.quorate.fabric.trace.TraceLog;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a scenario with a progress line, and optionally writes a run directory. */
@@ -28,6 +31,9 @@ final class SimulatedRuns {
 
   private static final double NS_PER_S = 1e9;
   private static final Path RUNS = Path.of("runs");
+
+  /** A request's session and sequence, other than in parentheses after its text. */
+  private static final Pattern UNNAMED = Pattern.compile("(?<!' \\()\\b[0-9a-f]{8,16}:\\d+");
 
   private final Console console;
   private final Budget budget;
@@ -47,7 +53,23 @@ final class SimulatedRuns {
 
   /** Runs without writing a directory. */
   RunResult run(Scenario scenario, boolean showsProgress) {
-    return run(scenario, Outputs.NONE, showsProgress);
+    RunResult result = run(scenario, Outputs.NONE, showsProgress);
+    if (result.violations().stream().noneMatch(each -> UNNAMED.matcher(each.what()).find())) {
+      return result;
+    }
+    // Only a run with a timeline knows its requests by their clients' names.
+    Outputs named = new Outputs(null, new DiscardedTimeline());
+    return MeasuredRuns.with(measuring, scenario, Run.execute(scenario, named, _ -> {}, budget));
+  }
+
+  private static final class DiscardedTimeline implements TraceLog {
+    @Override
+    public boolean isOn() {
+      return true;
+    }
+
+    @Override
+    public void log(TraceEvent event) {}
   }
 
   record Saved(RunResult result, Path place) {}

@@ -47,6 +47,17 @@ final class ShrinkVerbTest {
     return place;
   }
 
+  @Tag("slow")
+  @Test
+  void aReplayNamesTheClientOfAViolationAsTheRunDid() {
+    Path place = temp.resolve("failed");
+    Invocation run = readers(CLOCKS, staleSeed(CLOCKS), "--duration=400ms", "--out=" + place);
+
+    assertThat(Invocation.of("replay", place).field("VIOLATION"))
+        .containsPattern("c\\d\\.0 \\d+")
+        .isEqualTo(run.field("VIOLATION"));
+  }
+
   @Tag("long")
   @Test
   void aFailedRunIsToldAndThenMadeSmaller() throws IOException {
