@@ -53,7 +53,20 @@ public record FabricSetting(String key, String value) {
     for (FabricSetting each : settings) {
       root = new FileEdit(written, each).of(root);
     }
-    return settings.isEmpty() ? written : FabricReader.read(root);
+    try {
+      return settings.isEmpty() ? written : FabricReader.read(root);
+    } catch (BadFile e) {
+      throw e.file().equals(file.name()) ? conflict(settings, e) : e;
+    }
+  }
+
+  /** The file is right as it is written, so the settings are at fault. */
+  private static BadFile conflict(List<FabricSetting> settings, BadFile inFile) {
+    String[] parts = inFile.getMessage().split("; ", 2);
+    return BadFile.whole(
+        String.join(" ", settings.stream().map(FabricSetting::toString).toList()),
+        "conflicts with " + parts[0],
+        parts[1]);
   }
 
   /** Errors in a setting's entries name the setting in place of a file. */
