@@ -158,7 +158,7 @@ public final class RunDirectory implements AutoCloseable {
       case java.nio.file.NoSuchFileException missing -> "no such directory";
       case java.nio.file.FileSystemException other when other.getReason() != null ->
           other.getReason();
-      default -> cause.getClass().getSimpleName();
+      default -> Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
     };
   }
 
