@@ -3,8 +3,10 @@ package io.quorate.cli;
 import io.quorate.base.file.BadFile;
 import io.quorate.base.json.JsonText;
 import io.quorate.cli.sweep.Driver;
+import io.quorate.cli.sweep.FailedCheck;
 import io.quorate.cli.sweep.PlannedRun;
 import io.quorate.cli.sweep.Sample;
+import io.quorate.fabric.report.Report;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +37,6 @@ record PointRun(Console console, PlannedRun planned) {
 
   /** Runs it; {@code output} has the options that name its run directory. */
   Sample execute(String... output) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err =
         new ByteArrayOutputStream() {
           // After Ctrl-C no sample is made, so the run itself must say how its cleanup went.
@@ -47,8 +48,10 @@ record PointRun(Console console, PlannedRun planned) {
             }
           }
         };
-    Sample.Verdict verdict = verdict(Main.run(console.into(out, err), arguments(output)));
-    String json = out.toString(StandardCharsets.UTF_8);
+    Console quiet = console.into(OutputStream.nullOutputStream(), err);
+    Sample.Verdict verdict = verdict(Main.run(quiet, arguments(output)));
+    String json =
+        quiet.out().latest() instanceof Report report ? FailedCheck.addedTo(report).json() : "";
     List<String> said = err.toString(StandardCharsets.UTF_8).lines().toList();
     if (verdict == Sample.Verdict.BUG) {
       said.forEach(console.err()::println);
@@ -74,7 +77,7 @@ record PointRun(Console console, PlannedRun planned) {
         .toArray(String[]::new);
   }
 
-  private String command() {
+  String command() {
     return (planned.driver() == Driver.SIMULATOR ? "" : "sudo ")
         + Stream.concat(Stream.of(console.command()), planned.words().stream())
             .map(ShellText::word)

@@ -21,6 +21,7 @@ final class StandardOutput extends Writer {
   private final Writer out;
   private final Charset charset;
   private @Nullable IOException failure;
+  private @Nullable Document latest;
 
   StandardOutput(OutputStream stream, Charset charset) {
     this.out = new OutputStreamWriter(stream, charset);
@@ -37,7 +38,13 @@ final class StandardOutput extends Writer {
     printExactly(json);
   }
 
+  /** The last document that was printed, for a verb that calls another. */
+  @Nullable Document latest() {
+    return latest;
+  }
+
   void print(Document document, boolean asJson) {
+    latest = document;
     if (asJson) {
       printJson(document.json());
     } else {

@@ -1,21 +1,26 @@
 package io.quorate.cli;
 
+import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.PrivatePaths;
 import io.quorate.base.disk.StagedDirectory;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.file.BadFile;
-import io.quorate.cli.sweep.Csv;
-import io.quorate.cli.sweep.Grid;
-import io.quorate.cli.sweep.Sample;
+import io.quorate.cli.sweep.Journal;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+import java.util.function.Function;
 
-/** The directory of a sweep. Each run is recorded when it ends, so Ctrl-C loses no finished run. */
+/**
+ * The directory of a sweep, which one process uses at a time. A failed write leaves a file whole.
+ */
 final class SweepDirectory implements AutoCloseable {
 
   /** What stays of a live run that has passed. Its recordings would soon fill the disk. */
@@ -23,32 +28,56 @@ final class SweepDirectory implements AutoCloseable {
       "(fabric|faults)\\.yaml|summary\\.txt|live\\.json|requests\\.csv";
 
   private final Path place;
-  private final Csv csv;
-  private final ShutdownWork interruption;
+  private final SweepPlan plan;
+  private final FileChannel lock;
 
-  private SweepDirectory(Console console, Path place, Grid grid) {
+  private SweepDirectory(Path place, SweepPlan plan, FileChannel lock) {
     this.place = place;
-    this.csv = new Csv(grid);
-    write(Csv.RUNS, csv.runsHeader());
-    Path table = place.resolve(Csv.RUNS);
-    this.interruption =
-        new ShutdownWork(() -> console.complain("the finished runs are in " + table));
+    this.plan = plan;
+    this.lock = lock;
   }
 
-  /** If {@code mayNumber}, a name that is taken gets a number. */
-  static SweepDirectory create(Console console, Path wanted, boolean mayNumber, Grid grid) {
+  /**
+   * @param mayNumber if a name that is taken gets a number
+   * @param planning gets the directory under a temporary name, for the copies of the inputs
+   */
+  static SweepDirectory create(Path wanted, boolean mayNumber, Function<Path, SweepPlan> planning) {
     if (!mayNumber && Files.exists(wanted)) {
-      throw BadFile.whole(wanted.toString(), "already exists", "name a new directory");
+      throw BadFile.whole(
+          wanted.toString(), "already exists", "name a new directory, or continue with --resume");
     }
     try {
       StagedDirectory staged = StagedDirectory.reserve(wanted);
-      staged.moveTo(staged.place());
-      return new SweepDirectory(console, staged.place(), grid);
-    } catch (IOException e) {
+      try (ShutdownWork interruption = new ShutdownWork(staged::discard)) {
+        interruption.notDuring(() ->
+            UncheckedIo.run(() -> {
+              staged.write(SweepPlan.FILE, planning.apply(staged.path()).json());
+              staged.moveTo(staged.place());
+            }));
+      } finally {
+        staged.discard();
+      }
+      return open(staged.place());
+    } catch (IOException | UncheckedIOException e) {
       throw BadFile.whole(
           wanted.toString(),
-          "cannot be created: " + FileErrors.of(wanted, e),
+          "cannot be created: " + reason(wanted, e),
           "choose a writable directory with --out");
+    }
+  }
+
+  static SweepDirectory open(Path place) {
+    SweepPlan plan = SweepPlan.read(place);
+    Path file = place.resolve(SweepPlan.FILE);
+    try {
+      FileChannel lock = FileChannel.open(file, StandardOpenOption.WRITE);
+      if (lock.tryLock() == null) {
+        lock.close();
+        throw BadFile.whole(place.toString(), "is in use by another sweep", "wait for its end");
+      }
+      return new SweepDirectory(place, plan, lock);
+    } catch (IOException e) {
+      throw unwritable(file, e);
     }
   }
 
@@ -56,29 +85,62 @@ final class SweepDirectory implements AutoCloseable {
     return place;
   }
 
+  SweepPlan plan() {
+    return plan;
+  }
+
+  Journal journal() {
+    Path file = place.resolve(Journal.FILE);
+    return new Journal(
+        Files.exists(file)
+            ? new String(UncheckedIo.get(() -> Files.readAllBytes(file)), StandardCharsets.UTF_8)
+            : "");
+  }
+
   Path runDirectory(int number) {
     return place.resolve("runs").resolve(Integer.toString(number));
   }
 
-  /** Never returns after Ctrl-C, so that a run that was cut short gets no row. */
-  void append(Sample sample) {
-    interruption.notDuring(() -> write(Csv.RUNS, csv.row(sample)));
+  /** Appends all of the text or nothing. */
+  void append(String name, String text) {
+    Path file = place.resolve(name);
+    long bytes = file.toFile().length();
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      try {
+        Files.write(file, text.getBytes(StandardCharsets.UTF_8), StandardOpenOption.APPEND);
+      } catch (IOException e) {
+        channel.truncate(bytes);
+        throw e;
+      }
+    } catch (IOException e) {
+      throw unwritable(file, e);
+    }
+    PrivatePaths.giveToCaller(file);
   }
 
-  /** Call after the last run. */
-  @Override
-  public void close() {
-    interruption.close();
+  void replace(String name, String text) {
+    Path file = place.resolve(name);
+    try {
+      AtomicFile.write(file, out -> out.write(text));
+    } catch (UncheckedIOException e) {
+      throw unwritable(file, e);
+    }
   }
 
-  /** Appends to a file, which is created if need be. */
-  void write(String name, String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    var _ =
-        UncheckedIo.get(() ->
-            Files.write(
-                place.resolve(name), bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
-    PrivatePaths.giveToCaller(place.resolve(name));
+  private static BadFile unwritable(Path file, Exception e) {
+    return BadFile.whole(
+        file.toString(),
+        "cannot be written: " + reason(file, e),
+        "the tables that the directory has are whole");
+  }
+
+  private static String reason(Path file, Exception e) {
+    return FileErrors.of(
+        file,
+        e instanceof UncheckedIOException io
+            ? Objects.requireNonNull(io.getCause())
+            : (IOException) e);
   }
 
   void thin(Path run) {
@@ -94,5 +156,10 @@ final class SweepDirectory implements AutoCloseable {
     if (!Files.exists(runDirectory(1))) {
       UncheckedIo.run(() -> FileTrees.delete(place));
     }
+  }
+
+  @Override
+  public void close() {
+    UncheckedIo.run(lock::close);
   }
 }

@@ -2,26 +2,21 @@ package io.quorate.cli;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.cli.sweep.Experiment;
-import io.quorate.cli.sweep.Grid;
-import io.quorate.cli.sweep.Results;
-import io.quorate.cli.sweep.Sample;
-import io.quorate.cli.sweep.SweepFiles;
-import io.quorate.cli.sweep.SweepSummary;
+import io.quorate.cli.sweep.PlannedRun;
+import io.quorate.cli.sweep.PointCommands;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.report.Columns;
-import io.quorate.fabric.report.Line;
 import io.quorate.fabric.run.ProvidedController;
+import io.quorate.fabric.scenario.ProgramVersion;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** {@code quorate sweep}: an experiment of many runs, with its tables and plots. */
@@ -39,6 +34,8 @@ import picocli.CommandLine.Spec;
       "  sudo ./quorate sweep --mininet --vary clients=1,4 -- --switches s1,s2,s3"
     })
 final class SweepVerb implements Callable<Integer> {
+
+  static final String RESUME = "--resume";
 
   private static final int JOBS_MAX = 1_024;
 
@@ -59,6 +56,13 @@ final class SweepVerb implements Callable<Integer> {
       description = "Directory to create; must not exist. Default: runs/sweep-FABRIC.")
   private @Nullable Path out;
 
+  @Option(
+      names = RESUME,
+      paramLabel = "DIR",
+      description =
+          "Make the runs that this sweep's directory lacks, and write its tables and plots anew.")
+  private @Nullable Path resumed;
+
   @Option(names = "--json", description = "Print the points as JSON.")
   private boolean json;
 
@@ -72,42 +76,63 @@ final class SweepVerb implements Callable<Integer> {
       throw BadFile.whole("--jobs " + jobs, "is out of range", "write 1 to " + JOBS_MAX);
     }
     try {
-      return sweep(options.experiment());
+      return resumed == null ? begin() : resume(resumed);
     } catch (SweepRuns.NoRun e) {
       console.complain(String.valueOf(e.getMessage()));
       return ExitCode.BAD_INPUT;
     }
   }
 
-  private int sweep(Experiment experiment) {
-    SweepRuns runs = new SweepRuns(console, experiment);
+  private int begin() {
+    Experiment experiment = options.experiment();
+    List<PlannedRun> runs = new PointCommands(experiment).measuring();
     String file = experiment.fabric();
-    Fabric fabric = file == null ? null : fabric(file);
-    runs.check();
-    String name = fabric == null ? "mininet" : fabric.name();
-    SweepDirectory directory =
+    String name = file == null ? "mininet" : fabric(file).name();
+    SweepRuns.check(console, runs);
+    List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
+    ProjectFiles files = new ProjectFiles(console.home());
+    try (SweepDirectory directory =
         SweepDirectory.create(
-            console,
             out == null ? Path.of("runs", "sweep-" + name) : out,
             out == null,
-            experiment.grid());
-    List<Sample> samples;
-    try (directory) {
-      samples = runs.execute(directory, jobs);
-    } catch (SweepRuns.NoRun e) {
-      directory.removeIfEmpty();
-      throw e;
+            draft ->
+                new SweepPlan(
+                    ProgramVersion.current(), arguments, InputCopier.copy(files, runs, draft)))) {
+      try {
+        return new SweepSession(console, experiment, directory, json).run(jobs);
+      } catch (SweepRuns.NoRun e) {
+        directory.removeIfEmpty();
+        throw e;
+      }
     }
-    Results results = new Results(experiment.grid(), experiment.driver(), samples, fabric);
-    SweepFiles.of(results, experiment.heading(name, load(experiment), command()))
-        .forEach(directory::write);
-    SweepSummary summary = new SweepSummary(results, directory.place());
-    if (json) {
-      console.out().printJson(summary.json());
-    } else {
-      console.out().print(Columns.rightAligned(summary.table()) + "\n" + summary.text());
+  }
+
+  private int resume(Path place) {
+    ParseResult given = spec.commandLine().getParseResult();
+    if (!given.matchedPositionals().isEmpty()
+        || !given.matchedOptions().stream()
+            .allMatch(each -> List.of(RESUME, "--jobs", "--json").contains(each.longestName()))) {
+      throw BadFile.whole(
+          RESUME, "takes the sweep's options from its directory", "add only --jobs or --json");
     }
-    return PointRun.exitCode(results.verdict());
+    try (SweepDirectory directory = SweepDirectory.open(place)) {
+      return new SweepSession(console, recorded(directory), directory, json).run(jobs);
+    }
+  }
+
+  private Experiment recorded(SweepDirectory directory) {
+    String[] arguments = directory.plan().arguments().toArray(String[]::new);
+    String problem = "has no arguments of a sweep";
+    try {
+      ParseResult parsed = CommandTree.forCall(console, arguments).parseArgs(arguments);
+      if (parsed.asCommandLineList().getLast().getCommand() instanceof SweepVerb first) {
+        return first.options.experiment();
+      }
+    } catch (ParameterException e) {
+      problem = UsageError.line(e);
+    }
+    throw BadFile.whole(
+        directory.place().resolve(SweepPlan.FILE).toString(), problem, "start a new sweep");
   }
 
   private Fabric fabric(String file) {
@@ -119,22 +144,5 @@ final class SweepVerb implements Callable<Integer> {
           "start from examples/experiments/pod.yaml");
     }
     return fabric;
-  }
-
-  /** The load of the first point, as a sentence. */
-  private static String load(Experiment experiment) {
-    Grid.Point first = experiment.grid().points().getFirst();
-    Workload workload = Workload.parse(experiment.workloads().text().apply(first));
-    return workload.rate() > 0
-        ? "Clients offer " + workload.rate() + " requests a second."
-        : "Each client host has " + Line.counted(workload.processesPerClient(), "client") + ".";
-  }
-
-  private String command() {
-    return Stream.concat(
-            Stream.of(console.command()),
-            spec.root().commandLine().getParseResult().originalArgs().stream())
-        .map(ShellText::word)
-        .collect(Collectors.joining(" "));
   }
 }

@@ -75,9 +75,11 @@ final class TrialRun {
       return;
     }
     // A compare-and-set has two values, once the client has seen one.
-    String writes = "%s:clients=1,askers=1,keys=1,think=0,requests=12,reads=0,appends=0,deletes=0,puts=1,cas=%s,bytes=%s";
+    String writes =
+        "%s:clients=1,askers=1,keys=1,think=0,requests=12,reads=0,appends=0,deletes=0,puts=1,cas=%s,bytes=%s";
     Workload longest =
-        Workload.parse(writes.formatted(asked.protocol().text(), Math.min(1, asked.compares()), bytes));
+        Workload.parse(
+            writes.formatted(asked.protocol().text(), Math.min(1, asked.compares()), bytes));
     Scenario scenario =
         new Scenario(calm.fabric(), longest, FaultSchedule.NONE, calm.seed(), calm.durationNs());
     Set<String> drops = execute(scenario).drops().keySet();
@@ -110,9 +112,7 @@ final class TrialRun {
     Fabric fabric = calm.fabric().withFlows(flows);
     Scenario scenario =
         new Scenario(fabric, calm.workload(), FaultSchedule.NONE, calm.seed(), durationNs);
-    return execute(scenario)
-        .violations()
-        .stream()
+    return execute(scenario).violations().stream()
         .noneMatch(each -> each.invariant().equals(Invariant.LIVENESS.name()));
   }
 }

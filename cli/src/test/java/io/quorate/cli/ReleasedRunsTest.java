@@ -154,6 +154,18 @@ final class ReleasedRunsTest {
     }
   }
 
+  @Test
+  void aSweepWithoutCopiesIsNotResumedAndKeepsItsTables() throws IOException {
+    Path sweep = runs.resolve("0.8.0/sweep");
+    String before = Files.readString(sweep.resolve("runs.csv"));
+
+    Invocation call = Invocation.of("sweep", "--resume", sweep);
+
+    assertThat(call.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(call.err()).contains("0.8.0", "start a new sweep");
+    assertThat(sweep.resolve("runs.csv")).hasContent(before);
+  }
+
   private static String[] columns(Path table) throws IOException {
     return Files.readAllLines(table).getFirst().split(",", -1);
   }

@@ -161,7 +161,9 @@ final class SweepVerbTest {
     assertThat(table("points.csv"))
         .extracting(row -> row.get("verdict"))
         .containsExactly("fine", "fine", "violation");
-    assertThat(call.field("run it again")).contains("--protocol", "Confused");
+    assertThat(call.field("run it again")).contains("--protocol '" + out(), "Confused");
+    assertThat(call.field("reason")).startsWith("agreement, at ");
+    assertThat(table("points.csv").getLast()).containsEntry("reason", call.field("reason"));
     assertThat(out().resolve("latency.svg")).content().contains("Sequencer in switches");
   }
 
@@ -202,6 +204,26 @@ final class SweepVerbTest {
   }
 
   @Test
+  void anUnknownOutcomeHasItsReason() {
+    Invocation call = sweep(POD + " --baseline switches --vary requests=1000");
+
+    assertThat(call.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(call.field("reason")).contains("ended before it had all its faults and requests");
+  }
+
+  @Test
+  void theManualNamesEveryColumn() throws IOException {
+    var _ = sweep(POD + " --baseline switches --interval 10ms");
+    String manual = Files.readString(Invocation.ROOT.resolve("docs/test/experiments.md"));
+
+    for (String file : List.of("runs.csv", "points.csv", "over-time.csv")) {
+      assertThat(table(file).getFirst().keySet())
+          .filteredOn(column -> !column.matches("baseline|.*-least|.*-greatest"))
+          .allSatisfy(column -> assertThat(manual).contains("`" + column + "`"));
+    }
+  }
+
+  @Test
   @Tag("slow")
   void anOverloadIsMarked() throws IOException {
     Invocation call = sweep(POD + " --baseline switches --vary rate=10000,60000 --duration 50ms");
@@ -235,7 +257,8 @@ final class SweepVerbTest {
 
   @Test
   void theTablesCountUnansweredRequests() throws IOException {
-    Path crash = Files.writeString(temp.resolve("crash.yaml"), "faults: [{at: 8ms, crash: leader}]");
+    Path crash =
+        Files.writeString(temp.resolve("crash.yaml"), "faults: [{at: 8ms, crash: leader}]");
 
     Invocation call = sweep(POD + " --baseline unreplicated --vary rate=20000 --faults " + crash);
 
@@ -249,20 +272,30 @@ final class SweepVerbTest {
   @Test
   void refusedRequestsAreCountedAndAreNoThroughput() throws IOException {
     Invocation call =
-        sweep(POD + " --baseline switches --vary bytes=500 --workload kv:keys=1,reads=0,puts=0,cas=0,deletes=0");
+        sweep(
+            POD
+                + " --baseline switches --vary bytes=500 --workload kv:keys=1,reads=0,puts=0,cas=0,deletes=0");
 
     Map<String, String> row = table("points.csv").getFirst();
-    assertThat(figure(row, "requests-refused")).isPositive().isEqualTo(figure(row, "requests-measured"));
+    assertThat(figure(row, "requests-refused"))
+        .isPositive()
+        .isEqualTo(figure(row, "requests-measured"));
     assertThat(row).containsEntry("answers-per-second", "0").containsEntry("p50-ms", "");
-    assertThat(call.out()).contains("100.0%", "would be longer than 512").doesNotContain("lower the load");
+    assertThat(call.out())
+        .contains("100.0%", "would be longer than 512")
+        .doesNotContain("lower the load");
   }
 
   @Test
   void aShortRunLeavesOutTheFirstRoundTripsToServers() throws IOException {
-    var _ = sweep(POD + " --baseline switches --vary clients=1 --set service.delivery=packets --duration 10ms");
+    var _ =
+        sweep(
+            POD
+                + " --baseline switches --vary clients=1 --set service.delivery=packets --duration 10ms");
 
     Map<String, String> row = table("points.csv").getFirst();
-    assertThat(figure(row, "answers-per-second")).isCloseTo(1_000 / figure(row, "p50-ms"), within(20.0));
+    assertThat(figure(row, "answers-per-second"))
+        .isCloseTo(1_000 / figure(row, "p50-ms"), within(20.0));
   }
 
   @Test
@@ -300,7 +333,7 @@ final class SweepVerbTest {
           --mininet                         | leave the file out
           --live --protocol a.jar:A         | runs only in the simulator
           --set clients=4                   | write --workload kv:clients=4
-          --vary paxos.members=3,1          | at baseline=switches paxos.members=1
+          --vary paxos.members=3,1          | paxos.members=1: conflicts with
           --jobs 0                          | is out of range
           -- --knobz                        | unknown option '--knobz'
           """)

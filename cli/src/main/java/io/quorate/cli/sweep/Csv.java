@@ -30,7 +30,7 @@ public final class Csv {
   public String runsHeader() {
     List<String> cells = header("seed", "verdict", "overloaded");
     Stream.of(Metric.values()).forEach(each -> cells.add(each.column));
-    cells.add("command");
+    cells.addAll(List.of("reason", "command"));
     return line(cells);
   }
 
@@ -41,7 +41,7 @@ public final class Csv {
     for (Metric metric : Metric.values()) {
       cells.add(run.figure(metric).stream().mapToObj(Csv::number).findFirst().orElse(""));
     }
-    cells.add(text(run.command()));
+    cells.addAll(List.of(text(run.reason()), text(run.command())));
     return line(cells);
   }
 
@@ -49,7 +49,7 @@ public final class Csv {
   String points(Results results) {
     List<String> header = header("runs", "verdict", "overloaded");
     Stream.of(Metric.values()).forEach(each -> header.addAll(rangeHeader(each.column)));
-    header.add("command");
+    header.addAll(List.of("reason", "command"));
     StringBuilder table = new StringBuilder(line(header));
     for (PointResult point : results.points()) {
       List<String> cells = cells(point.point(), point.driver());
@@ -58,7 +58,7 @@ public final class Csv {
       for (Metric metric : Metric.values()) {
         cells.addAll(point.range(metric).map(Csv::cells).orElse(List.of("", "", "")));
       }
-      cells.add(text(point.worst().command()));
+      cells.addAll(List.of(text(point.worst().reason()), text(point.worst().command())));
       table.append(line(cells));
     }
     return table.toString();

@@ -31,7 +31,7 @@ final class Notes {
             Notes::troubles,
             Notes::refusals,
             Notes::gaps,
-            Sample::remarks)) {
+            run -> run.remarks().stream().filter(each -> !each.equals(run.reason())).toList())) {
       Map<String, List<PointResult>> places = new LinkedHashMap<>();
       for (PointResult point : results.points()) {
         point.samples().stream()

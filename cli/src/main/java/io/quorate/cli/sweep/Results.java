@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +21,16 @@ public final class Results {
   /** Null if the sweep has no fabric file. */
   final @Nullable Fabric fabric;
 
+  /** The number of runs that have not finished. */
+  final int missing;
+
   Results(Grid grid, Driver driver, List<Sample> samples) {
-    this(grid, driver, samples, null);
+    this(grid, driver, samples, null, 0);
   }
 
-  public Results(Grid grid, Driver driver, List<Sample> samples, @Nullable Fabric fabric) {
+  public Results(
+      Grid grid, Driver driver, List<Sample> samples, @Nullable Fabric fabric, int missing) {
+    this.missing = missing;
     this.fabric = fabric;
     this.grid = grid;
     this.driver = driver;
@@ -75,19 +81,28 @@ public final class Results {
         .findFirst();
   }
 
-  /** The worst of all runs, predictions included. */
+  /** The worst of all runs, predictions included. A missing run is unknown. */
   public Sample.Verdict verdict() {
+    Sample.Verdict least = missing == 0 ? Sample.Verdict.FINE : Sample.Verdict.UNKNOWN;
     return samples().stream()
         .map(Sample::verdict)
-        .max(Comparator.naturalOrder())
-        .orElse(Sample.Verdict.UNKNOWN);
+        .reduce(least, BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
   String verdictText() {
     long failed = samples().stream().filter(each -> each.verdict() != Sample.Verdict.FINE).count();
-    return failed == 0
-        ? "every run passed its checks"
-        : "%s: %s of %s runs did not pass".formatted(verdict().word(), failed, samples().size());
+    if (failed == 0) {
+      return missing == 0
+          ? "every run passed its checks"
+          : "unfinished: " + progress() + ", and none failed";
+    }
+    return "%s: %s of %s runs did not pass%s"
+        .formatted(
+            verdict().word(), failed, samples().size(), missing == 0 ? "" : "; " + progress());
+  }
+
+  String progress() {
+    return "%s of %s runs have ended".formatted(samples().size(), samples().size() + missing);
   }
 
   /** The worst run of each point that is not fine. */

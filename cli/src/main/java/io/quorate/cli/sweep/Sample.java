@@ -39,8 +39,19 @@ public record Sample(
   /** The summary of a run that printed none. */
   public static final JsonObject NO_SUMMARY = JsonText.object("{}");
 
+  /** The key under which the summary of a run that did not pass names the check. */
+  static final String REASON = "reason";
+
   public Sample {
     remarks = List.copyOf(remarks);
+  }
+
+  /** Why the run did not pass; empty if it did. */
+  String reason() {
+    if (summary.has(REASON)) {
+      return summary.text(REASON);
+    }
+    return verdict == Verdict.FINE || remarks.isEmpty() ? "" : remarks.getLast();
   }
 
   OptionalDouble figure(Metric metric) {

@@ -10,8 +10,11 @@ import java.util.Map;
  * What a sweep prints at its end.
  *
  * @param directory where its files are
+ * @param hasFiles false if the tables and plots were not written
+ * @param resumeCommand does what is left
  */
-public record SweepSummary(Results results, Path directory) {
+public record SweepSummary(
+    Results results, Path directory, boolean hasFiles, String resumeCommand) {
 
   /** A heading, and then a row for each point. */
   public List<List<String>> table() {
@@ -26,15 +29,24 @@ public record SweepSummary(Results results, Path directory) {
       String label = failed.verdict().name();
       text.append(
           line(label, failed.point() + ", seed " + failed.seed() + " " + failed.driver().place()));
+      if (!failed.reason().isEmpty()) {
+        text.append(line("reason", failed.reason()));
+      }
       if (failed.driver() != Driver.SIMULATOR && failed.summary().has("directory")) {
         text.append(line("run directory", failed.summary().text("directory")));
       }
       text.append(line("run it again", failed.command()));
     }
-    return text.append(line("verdict", results.verdictText()))
-        .append(line("table", directory.resolve(Csv.POINTS).toString()))
-        .append(line("plots", directory.resolve(SweepFiles.PAGE).toString()))
-        .toString();
+    text.append(line("verdict", results.verdictText()));
+    if (hasFiles) {
+      text.append(line("table", directory.resolve(Csv.POINTS).toString()))
+          .append(line("plots", directory.resolve(SweepFiles.PAGE).toString()));
+    }
+    return text + (isUnfinished() ? line("run the rest", resumeCommand) : "");
+  }
+
+  private boolean isUnfinished() {
+    return results.missing > 0 || !hasFiles;
   }
 
   private static String line(String label, String text) {
@@ -45,6 +57,10 @@ public record SweepSummary(Results results, Path directory) {
     Map<String, Object> object = new LinkedHashMap<>();
     object.put("outcome", results.verdict().word());
     object.put("directory", directory.toString());
+    object.put("missing-runs", results.missing);
+    if (isUnfinished()) {
+      object.put("resume-command", resumeCommand);
+    }
     object.put("notes", Notes.of(results));
     object.put("points", results.points().stream().map(SweepSummary::json).toList());
     return JsonText.writeIndented(object) + "\n";
@@ -57,6 +73,9 @@ public record SweepSummary(Results results, Path directory) {
     object.put("driver", point.driver().word());
     object.put("runs", point.samples().size());
     object.put("verdict", point.worst().verdict().word());
+    if (!point.worst().reason().isEmpty()) {
+      object.put("reason", point.worst().reason());
+    }
     object.put("overloaded", point.isOverloaded());
     object.put("command", point.worst().command());
     for (Metric metric : Metric.values()) {

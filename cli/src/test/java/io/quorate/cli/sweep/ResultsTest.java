@@ -88,7 +88,7 @@ final class ResultsTest {
                 error(points.get(0), 2),
                 error(points.get(1), 1)));
 
-    assertThat(new SweepSummary(results, Path.of("out")).text())
+    assertThat(new SweepSummary(results, Path.of("out"), true, "").text())
         .contains("run it again   failing", "no room", "2 of 3 runs did not pass");
     assertThat(new Csv(grid).points(results).lines().toList().getLast())
         .startsWith("2,live,1,error,false,,,");
