@@ -100,9 +100,14 @@ final class SweepSession {
   private @Nullable BadFile write(Results results) {
     String name = fabric == null ? "mininet" : fabric.name();
     String command = command(directory.plan().arguments().stream());
+    SweepFiles.Heading heading = experiment.heading(name, load(), command);
+    if (runs.missing() > 0) {
+      String caption = heading.caption() + " Unfinished: only " + results.progress() + ".";
+      heading = new SweepFiles.Heading(heading.title(), caption, command);
+    }
     try {
       runs.rewrite();
-      SweepFiles.of(results, experiment.heading(name, load(), command)).forEach(directory::replace);
+      SweepFiles.of(results, heading).forEach(directory::replace);
       return null;
     } catch (BadFile e) {
       return e;

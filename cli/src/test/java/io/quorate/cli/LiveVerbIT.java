@@ -279,6 +279,7 @@ final class LiveVerbIT {
     assertThat(SweepTables.read(root.resolve("sweep/runs.csv")))
         .isNotEmpty()
         .allMatch(row -> "fine".equals(row.get("verdict")));
+    assertThat(root.resolve("sweep/latency.svg")).isNotEmptyFile();
     assertThat(fabric).doesNotExist();
   }
 

@@ -158,5 +158,6 @@ final class SweepRecordTest {
         .extracting(row -> row.get("requests"))
         .containsExactly("1", "2", "3");
     assertThat(out.resolve("index.html")).content().contains("<svg", "unfinished");
+    assertThat(out.resolve("throughput.svg")).content().contains("Unfinished");
   }
 }

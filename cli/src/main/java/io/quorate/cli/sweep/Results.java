@@ -101,7 +101,7 @@ public final class Results {
             verdict().word(), failed, samples().size(), missing == 0 ? "" : "; " + progress());
   }
 
-  String progress() {
+  public String progress() {
     return "%s of %s runs have ended".formatted(samples().size(), samples().size() + missing);
   }
 
