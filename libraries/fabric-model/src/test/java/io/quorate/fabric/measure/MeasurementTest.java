@@ -197,6 +197,8 @@ class MeasurementTest {
   @Test
   void theListsOfLabelsAndKeysAreComplete() {
     offer(plannedNs -> Math.max(plannedNs, 2 * plannedNs - 100 * MS));
+    history.invoke(0, "put", "k", "long", 1_950 * MS);
+    history.fail(0, "error too long", 1_951 * MS);
 
     assertThat(report(measured(RATE, null)).lines())
         .allSatisfy(line -> {
