@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** A plot's curves as the layers and scales of Lets-Plot. */
@@ -44,13 +45,17 @@ final class Layers {
 
   Layers(Plot plot) {
     this.plot = plot;
-    this.x = new Extent(plot.x(), plot.shown().map(Point::x).toList(), false);
+    Stream<Range> periods =
+        plot.periods().stream().map(each -> new Range(each.from(), each.from(), each.to()));
+    this.x =
+        new Extent(plot.x(), Stream.concat(plot.shown().map(Point::x), periods).toList(), false);
     this.y = new Extent(plot.y(), plot.shown().map(Point::y).toList(), true);
     for (int index = 0; index < plot.curves().size(); index++) {
-      List<Point> run = new ArrayList<>();
-      for (Point point : plot.curves().get(index).points()) {
-        if (plot.shows(point)) {
-          run.add(point);
+      List<Point> points = plot.curves().get(index).points();
+      List<Integer> run = new ArrayList<>();
+      for (int at = 0; at < points.size(); at++) {
+        if (plot.shows(points.get(at))) {
+          run.add(at);
         } else {
           addRun(index, run);
         }
@@ -59,26 +64,36 @@ final class Layers {
     }
   }
 
-  /** Moves these points of a curve into the rows. */
-  private void addRun(int index, List<Point> run) {
-    long covers = run.stream().mapToLong(each -> covers(index, each)).min().orElse(0);
-    Run whole = new Run(rows.size(), run.size(), covers);
-    for (Point point : run) {
-      rows.add(new Row(plot.curves().get(index), whole, point, covers(index, point)));
+  /** Moves the points at these places of a curve into the rows. */
+  private void addRun(int index, List<Integer> run) {
+    Curve curve = plot.curves().get(index);
+    long[] covers = run.stream().mapToLong(at -> covers(index, at)).toArray();
+    Run whole = new Run(rows.size(), run.size(), LongStream.of(covers).min().orElse(0));
+    for (int i = 0; i < covers.length; i++) {
+      rows.add(new Row(curve, whole, curve.points().get(run.get(i)), covers[i]));
     }
     run.clear();
   }
 
-  /** How many later curves cover this point. Its marker grows by each, and so stays visible. */
-  private long covers(int index, Point point) {
+  /**
+   * How many later curves cover a point. Its marker grows by each, and so stays visible. Series
+   * share their x values, so the point of a series meets only those at its own place.
+   */
+  private long covers(int index, int at) {
+    Curve curve = plot.curves().get(index);
+    Point point = curve.points().get(at);
     Predicate<Point> coincides =
         other ->
             x.coincide(point.x().value(), other.x().value())
                 && y.coincide(point.y().value(), other.y().value());
     return plot.curves().stream()
         .skip(index + 1)
-        .filter(each -> each.stroke() == plot.curves().get(index).stroke())
-        .filter(each -> each.points().stream().anyMatch(coincides))
+        .filter(each -> each.stroke() == curve.stroke())
+        .map(Curve::points)
+        .filter(others ->
+            curve.isSeries()
+                ? at < others.size() && coincides.test(others.get(at))
+                : others.stream().anyMatch(coincides))
         .limit(COVERS_MAX)
         .count();
   }
@@ -95,6 +110,10 @@ final class Layers {
         Map.of("geom", "point", "shape", 4.0, "size", 6.0, "stroke", 0.8, "color", "#000000");
     return Stream.of(
             origin(),
+            periods(
+                Map.of("geom", "rect", "fill", "#000000", "alpha", 0.08, "size", 0.0),
+                "xmin xmax ymin ymax"),
+            periods(Map.of("geom", "vline", "color", "#777777", "size", 0.4), "xintercept"),
             layer(band, isSeries, "x ymin ymax group fill"),
             layer(Map.of("geom", "path"), _ -> true, "x y group color linetype width"),
             layer(bar, hasBars.and(row -> row.point.y().hasSpread()), "x ymin ymax color"),
@@ -126,14 +145,37 @@ final class Layers {
             Map.of("x", "x", "y", "y")));
   }
 
+  /** Empty if the plot has none. */
+  private Map<String, Object> periods(Map<String, Object> style, String aesthetics) {
+    return layer(
+        style,
+        plot.periods(),
+        aesthetics,
+        aesthetic ->
+            period ->
+                switch (aesthetic) {
+                  case "ymin" -> y.anchor();
+                  case "ymax" -> y.place(Double.POSITIVE_INFINITY);
+                  case "xmax" -> period.to();
+                  default -> period.from();
+                });
+  }
+
   /** Empty if it has no row. */
   private Map<String, Object> layer(
       Map<String, Object> style, Predicate<Row> which, String aesthetics) {
-    List<Row> own = rows.stream().filter(which).toList();
+    return layer(style, rows.stream().filter(which).toList(), aesthetics, this::column);
+  }
+
+  private static <T> Map<String, Object> layer(
+      Map<String, Object> style,
+      List<T> own,
+      String aesthetics,
+      Function<String, Function<T, Object>> column) {
     Map<String, Object> data = new LinkedHashMap<>();
     Map<String, Object> mapping = new LinkedHashMap<>();
     for (String aesthetic : aesthetics.split(" ", -1)) {
-      data.put(aesthetic, own.stream().map(column(aesthetic)).toList());
+      data.put(aesthetic, own.stream().map(column.apply(aesthetic)).toList());
       mapping.put(aesthetic.equals("width") ? "size" : aesthetic, aesthetic);
     }
     Map<String, Object> layer = new HashMap<>(style);

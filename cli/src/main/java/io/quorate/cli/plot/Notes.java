@@ -9,6 +9,7 @@ final class Notes {
 
   static List<String> of(Plot plot) {
     List<String> notes = new ArrayList<>(List.of(signs(plot)));
+    plot.periods().forEach(each -> notes.add("Grey: " + each.text() + "."));
     if (plot.curves().isEmpty()) {
       notes.add("There are no points.");
     }

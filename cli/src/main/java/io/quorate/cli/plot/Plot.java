@@ -12,13 +12,20 @@ import java.util.stream.Stream;
  * @param title may be empty, as may the caption
  * @param y has no categories; if it is linear, it includes 0
  */
-public record Plot(String title, String caption, Axis x, Axis y, List<Curve> curves) {
+public record Plot(
+    String title, String caption, Axis x, Axis y, List<Curve> curves, List<Period> periods) {
 
   public Plot {
     if (!y.categories().isEmpty()) {
       throw new IllegalArgumentException("only the x axis can have categories");
     }
     curves = List.copyOf(curves);
+    periods = List.copyOf(periods);
+  }
+
+  /** A plot without shaded periods. */
+  public Plot(String title, String caption, Axis x, Axis y, List<Curve> curves) {
+    this(title, caption, x, y, curves, List.of());
   }
 
   /** Returns one {@code svg} element, for a file or an HTML page. Equal plots give equal text. */

@@ -1,5 +1,6 @@
 package io.quorate.cli.plot;
 
+import io.quorate.base.text.Printable;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -67,7 +68,7 @@ final class Sheet {
             .buildSvgImagesFromRawSpecs(
                 spec, new DoubleVector(WIDTH, height), writer, Sheet::refuse)
             .getFirst();
-    String title = Texts.printable(plot.description()).replace("&", "&amp;").replace("<", "&lt;");
+    String title = Printable.inHtml(Texts.printable(plot.description()));
     return """
     <svg xmlns="http://www.w3.org/2000/svg" width="%1$s" height="%2$s" viewBox="0 0 %1$s %2$s" role="img">
     <title>%3$s</title>

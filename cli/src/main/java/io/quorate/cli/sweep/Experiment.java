@@ -50,9 +50,7 @@ public record Experiment(
   }
 
   private String method() {
-    Long warmUpNs = times.warmUpNs();
-    String warmUp = warmUpNs == null ? "the first tenth" : "the first " + Units.time(warmUpNs);
     String runs = seeds.size() == 1 ? "One run" : "Medians of " + seeds.size() + " runs";
-    return "%s of %s, without %s.".formatted(runs, Units.time(times.durationNs()), warmUp);
+    return "%s of %s.".formatted(runs, Units.time(times.durationNs()));
   }
 }

@@ -56,21 +56,45 @@ final class Figures {
     return figures.plots;
   }
 
+  /** It shows the whole runs, and so also their warm-ups. */
   private void overTime() {
-    List<Curve> curves = new ArrayList<>();
-    for (PointResult point : results.points()) {
-      List<Range> rates = point.overTime();
-      double intervalS = point.intervalNs() / 1e9;
-      List<Point> line =
-          IntStream.range(0, rates.size())
-              .mapToObj(at -> new Point(Range.of((at + 0.5) * intervalS), rates.get(at), Mark.FINE))
-              .toList();
-      String verdict = mark(point) == Mark.FAILED ? " (failed)" : "";
-      curves.add(new Curve(results.grid.label(point.point()) + verdict, stroke(point), line));
+    List<Curve> all = results.points().stream().map(this::overTime).toList();
+    if (all.stream().allMatch(each -> each.points().isEmpty())) {
+      return;
     }
-    if (curves.stream().anyMatch(each -> !each.points().isEmpty())) {
-      add("over-time", "Throughput over time", linear("time (s)"), THROUGHPUT, curves);
-    }
+    add(
+        "over-time",
+        all,
+        curves -> {
+          List<String> names = curves.stream().map(Curve::name).toList();
+          FaultPeriods faults =
+              new FaultPeriods(
+                  results.measured().stream()
+                      .filter(each -> names.contains(nameOverTime(each)))
+                      .flatMap(each -> each.samples().stream())
+                      .toList());
+          return new Plot(
+              "Throughput over time",
+              caption + Captions.costs(results) + faults.omission(),
+              linear("time (s)"),
+              THROUGHPUT,
+              curves,
+              faults.periods());
+        });
+  }
+
+  private Curve overTime(PointResult point) {
+    List<Range> rates = point.overTime();
+    double intervalS = point.intervalNs() / 1e9;
+    List<Point> line =
+        IntStream.range(0, rates.size())
+            .mapToObj(at -> new Point(Range.of((at + 0.5) * intervalS), rates.get(at), Mark.FINE))
+            .toList();
+    return new Curve(nameOverTime(point), stroke(point), line);
+  }
+
+  private String nameOverTime(PointResult point) {
+    return results.grid.label(point.point()) + (mark(point) == Mark.FAILED ? " (failed)" : "");
   }
 
   private void againstThroughput(String file, String name, Metric metric) {
@@ -139,7 +163,8 @@ final class Figures {
               .toList();
       curves.add(new Curve(name(group.getFirst()), stroke(group.getFirst()), line));
     }
-    add(file, title, across, up, curves);
+    String text = caption + Captions.warmUp(results) + Captions.costs(results);
+    add(file, curves, some -> new Plot(title, text, across, up, some));
   }
 
   /** The plot says how many points lack a figure. */
@@ -147,15 +172,13 @@ final class Figures {
     return new Point(x.orElse(Range.of(Double.NaN)), y.orElse(Range.of(Double.NaN)), mark(point));
   }
 
-  private void add(String file, String title, Axis across, Axis up, List<Curve> all) {
+  private void add(String file, List<Curve> all, Function<List<Curve>, Plot> plot) {
     List<List<String>> parts =
         all.stream().map(Curve::name).distinct().gather(Gatherers.windowFixed(CURVES_MAX)).toList();
     for (int at = 0; at < parts.size(); at++) {
       List<String> names = parts.get(at);
       List<Curve> curves = all.stream().filter(each -> names.contains(each.name())).toList();
-      plots.put(
-          file + (at == 0 ? "" : "-" + (at + 1)) + ".svg",
-          new Plot(title, caption, across, up, curves));
+      plots.put(file + (at == 0 ? "" : "-" + (at + 1)) + ".svg", plot.apply(curves));
     }
   }
 

@@ -1,8 +1,6 @@
 package io.quorate.cli.sweep;
 
-import io.quorate.base.file.Units;
 import io.quorate.base.json.JsonObject;
-import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import java.util.ArrayList;
@@ -71,39 +69,12 @@ final class Notes {
         + ")";
   }
 
-  /** The costs that the simulator has assumed, as a sentence for a caption. */
-  static String costs(Results results) {
-    List<String> costs =
-        results.samples().stream().flatMap(each -> costs(each).stream()).distinct().toList();
-    if (costs.isEmpty()) {
-      return " Simulated processing takes no time.";
-    }
-    boolean isVaried =
-        results.grid.variables().stream().anyMatch(each -> each.name().startsWith("cost"));
-    return isVaried ? "" : " A simulated message takes " + String.join(", ", costs) + ".";
-  }
-
-  private static List<String> costs(Sample run) {
-    if (!run.summary().has("cost-ns")) {
-      return List.of();
-    }
-    JsonObject costs = run.summary().object("cost-ns");
-    boolean isOnHost =
-        run.summary().has("baseline") && Baseline.named(run.summary().text("baseline")).isOnHosts();
-    List<String> texts = new ArrayList<>();
-    if (costs.number("member") > 0) {
-      texts.add(Units.time(costs.number("member")) + (isOnHost ? " at a host" : " at a switch"));
-    }
-    if (costs.number("host") > 0) {
-      texts.add(Units.time(costs.number("host")) + " at a host");
-    }
-    return texts;
-  }
-
   private static List<String> assumptions(Sample run) {
     JsonObject summary = run.summary();
     List<String> notes = new ArrayList<>();
-    if (summary.has("cost-ns") && costs(run).isEmpty()) {
+    if (summary.has("cost-ns")
+        && summary.object("cost-ns").number("member") == 0
+        && summary.object("cost-ns").number("host") == 0) {
       notes.add("processing takes no time, so it does not limit the rate; see the key cost");
     }
     if (summary.has("default-host-links") && !summary.texts("default-host-links").isEmpty()) {

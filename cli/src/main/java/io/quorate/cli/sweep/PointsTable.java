@@ -19,6 +19,9 @@ final class PointsTable {
     List<String> heading = new ArrayList<>();
     results.grid.variables().forEach(each -> heading.add(each.name()));
     heading.addAll(List.of("answers/s", "p50 ms", "p99 ms"));
+    if (hasFaults(results)) {
+      heading.add("longest wait ms");
+    }
     if (results.hasPredictions()) {
       heading.addAll(List.of("predicted p50", "off by"));
     }
@@ -29,11 +32,20 @@ final class PointsTable {
     return rows;
   }
 
+  /** Percentiles hide a fail-over, since few requests meet it. */
+  private static boolean hasFaults(Results results) {
+    return results.samples().stream()
+        .anyMatch(each -> each.summary().has("faults") && each.summary().number("faults") > 0);
+  }
+
   private static List<String> row(Results results, PointResult point) {
     List<String> row = new ArrayList<>(point.point().values().values());
     row.add(median("%,.0f", point.range(Metric.THROUGHPUT)));
     row.add(median("%.3f", point.range(Metric.P50)));
     row.add(median("%.3f", point.range(Metric.P99)));
+    if (hasFaults(results)) {
+      row.add(median("%.3f", point.range(Metric.LONGEST_WAIT)));
+    }
     if (results.hasPredictions()) {
       row.add(median("%.3f", results.prediction(point).flatMap(each -> each.range(Metric.P50))));
       row.add(

@@ -247,6 +247,35 @@ final class PlotTest {
   }
 
   @Test
+  void aSeriesIsCoveredOnlyByPointsOfTheSameTime() {
+    List<Curve> curves = new ArrayList<>();
+    for (int phase = 0; phase < 2; phase++) {
+      List<Point> points = new ArrayList<>();
+      for (int at = 0; at < 400; at++) {
+        points.add(new Point(Range.of(at), Range.of((at + phase) % 2), Mark.FINE));
+      }
+      curves.add(new Curve("phase " + phase, Stroke.MEASURED, points));
+    }
+
+    assertThat(firstWidth(curves)).isEqualTo(firstWidth(curves.subList(0, 1)));
+  }
+
+  private static double firstWidth(List<Curve> curves) {
+    Picture picture = Picture.of(new Plot("", "", linear("x"), linear("y"), curves));
+    return Picture.number(picture.inPanel("path", "stroke", LINE).getFirst(), "stroke-width");
+  }
+
+  @Test
+  void aPeriodIsShadedBetweenItsTimes() {
+    Picture picture = Picture.of(Samples.failOver());
+
+    Element band = picture.inPanel("rect", "fill", "rgb(0,0,0)").getFirst();
+    assertThat(Picture.number(band, "width"))
+        .isCloseTo(picture.tick(true, "1.5") - picture.tick(true, "1.0"), within(0.5));
+    assertThat(picture.texts()).contains("Grey: a crash.");
+  }
+
+  @Test
   void noTextIsLostAtALineSeparator() {
     assertThat(Texts.wrapped("abc\u2028def", 20)).contains("abc", "def");
   }

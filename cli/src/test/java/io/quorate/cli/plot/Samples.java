@@ -121,7 +121,13 @@ final class Samples {
       }
       curves.add(new Curve(index == 0 ? "switches" : "hosts", Stroke.MEASURED, points));
     }
-    return new Plot("Fail-over", "", linear("Time (s)"), linear("Throughput (requests/s)"), curves);
+    return new Plot(
+        "Fail-over",
+        "",
+        linear("Time (s)"),
+        linear("Throughput (requests/s)"),
+        curves,
+        List.of(new Period("a crash", 1, 1.5)));
   }
 
   private static Curve[] loss() {

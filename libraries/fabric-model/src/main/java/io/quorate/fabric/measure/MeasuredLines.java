@@ -243,7 +243,15 @@ public final class MeasuredLines {
             isCut ? "the first " : "",
             counted(answers.size(), "interval"),
             Units.time(intervalNs))
-        .with("over-time", object("interval-ns", intervalNs, "answers", answers));
+        .with(
+            "over-time",
+            object(
+                "interval-ns",
+                intervalNs,
+                "answers",
+                answers,
+                "faults",
+                FaultSpans.in(of.load.histories().getFirst())));
   }
 
   private static String rate(double perSecond) {

@@ -142,15 +142,15 @@ public final class Measurement {
   }
 
   /**
-   * The answers in each whole interval from 0 to the duration; empty if no interval was given. A
-   * shorter last one would look like a fall of the rate.
+   * The answers in each whole interval from 0 to the end of the load; empty if no interval was
+   * given. A shorter last one would look like a fall of the rate.
    */
   public List<Long> answersOverTime() {
     Long intervalNs = options.intervalNs();
     if (intervalNs == null) {
       return List.of();
     }
-    long intervals = load.durationNs() / intervalNs;
+    long intervals = window.toNs() / intervalNs;
     long[] counts = new long[Math.clamp(intervals, 0, MeasureOptions.INTERVALS_MAX)];
     long endNs = counts.length * intervalNs;
     forEach(each -> {
