@@ -61,6 +61,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   private long framesLostWhileDown;
   private long framesLostInTables;
+  private Consumer<byte[]> tableLosses = _ -> {};
 
   /** {@code processes} makes the switch's process, or returns null in a plain network. */
   SwitchNode(
@@ -213,7 +214,15 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   private void lookUp(byte[] frame, int inPort, TunnelKey tunnel, int table) {
     long before = datapath.taken;
     pipeline.process(frame, inPort, tunnel, table, simulator.nowNs());
-    framesLostInTables += datapath.taken == before ? 1 : 0;
+    if (datapath.taken == before) {
+      framesLostInTables++;
+      tableLosses.accept(frame);
+    }
+  }
+
+  /** Shows the watcher each frame that the tables give to nobody. It must not keep the frame. */
+  public void watchTableLosses(Consumer<byte[]> watcher) {
+    tableLosses = watcher;
   }
 
   /** Frames that the tables have given to nobody: by a miss, a drop, a meter or a dead port. */

@@ -1,6 +1,8 @@
 package io.quorate.fabric.run;
 
+import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
+import io.quorate.check.history.Operation;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.scenario.ClientWait;
 import java.util.List;
@@ -54,6 +56,19 @@ public record FailOvers(List<Long> timesNs) {
     }
     return new FailOvers(
         longest.values().stream().distinct().map(ClientWait::ns).sorted().toList());
+  }
+
+  /** True if a request stayed open, and none that was sent after the last loss got an answer. */
+  static boolean neverEnds(List<Long> lossesNs, History history) {
+    boolean isAnyOpen = false;
+    for (int id = 0; id < history.size() && !lossesNs.isEmpty(); id++) {
+      Operation each = history.operation(id);
+      if (each.returnedAt() != History.NEVER && each.invokedNs() >= lossesNs.getLast()) {
+        return false;
+      }
+      isAnyOpen |= each.returnedNs() == Event.NO_TIME;
+    }
+    return isAnyOpen;
   }
 
   public int count() {

@@ -65,6 +65,8 @@ public enum Figure {
   RECOVERIES("recoveries of lost state"),
   /** 1 if too many members lost their state to recover, and all of them reported it. */
   MEMORY_LOST("too many members lost their state at once, and reported it"),
+  /** Groups whose clients waited to the end after the loss of a leader. Absent if there is none. */
+  NEVER_BACK("groups that lost their leader, and never served again"),
   /** Times that a switch was asked to change its group. */
   CHANGES_ASKED("reconfigurations requested"),
   /** Requested changes that were impossible. */

@@ -183,7 +183,18 @@ public final class FigureLines {
             ? "no leader was lost while clients were sending requests"
             : "%s: median %s ms, p99 %s, max %s"
                 .formatted(times.count(), ms(p50Ns), ms(p99Ns), ms(times.maxNs()));
+    if (has(Figure.NEVER_BACK)) {
+      text = (times.count() == 0 ? "" : text + "; then ") + neverBack();
+    }
     return failOver(text, times.count(), p50Ns, p99Ns, times.maxNs());
+  }
+
+  private String neverBack() {
+    if (!held() && result.count(Figure.END_NS) < scenario.durationNs()) {
+      return "a leader was lost, and the run ended before the service came back";
+    }
+    return "a leader was lost, and the service never came back"
+        + (has(Figure.MEMORY_LOST) ? ": too many members lost their state" : "");
   }
 
   private String serviceHosts() {

@@ -114,6 +114,16 @@ final class LaneWatch implements Tap {
     log(TraceEvent.Kind.DROP, lane, frame, lane.departedNs(), reason.text());
   }
 
+  /** A switch has sent a frame nowhere, so its event has no peer. */
+  void lostInTables(String node, byte[] frame) {
+    long nowNs = context.simulator.nowNs();
+    Coalescer.split(
+        frame,
+        message ->
+            logMessage(
+                TraceEvent.Kind.DROP, node, "", message, nowNs, "dropped by the flow tables"));
+  }
+
   /** Counts a frame once, when it is sent, even if the link loses it. */
   private void tellObserver(Lane lane, byte[] frame) {
     switch (edge) {
@@ -132,49 +142,73 @@ final class LaneWatch implements Tap {
   /** Each message of a shared frame is an event of its own. */
   private void log(TraceEvent.Kind kind, Lane lane, byte[] frame, long sentNs, String comment) {
     if (context.timeline.isOn()) {
-      Coalescer.split(frame, message -> logMessage(kind, lane, message, sentNs, comment));
+      Coalescer.split(
+          frame,
+          message ->
+              logMessage(kind, lane.from().name(), lane.to().name(), message, sentNs, comment));
     }
   }
 
-  /** Only Paxos frames go to the timeline; requests and answers are logged separately. */
+  /** Requests and answers are logged separately, so a plain datagram appears only if it is lost. */
   private void logMessage(
-      TraceEvent.Kind kind, Lane lane, byte[] frame, long sentNs, String comment) {
+      TraceEvent.Kind kind, String left, String next, byte[] frame, long sentNs, String comment) {
     if (!(PaxosFrame.read(frame) instanceof Decoded.Frame read)) {
+      if (kind == TraceEvent.Kind.DROP) {
+        logLostDatagram(left, next, frame, sentNs, comment);
+      }
       return;
     }
     Message message = read.envelope().message();
     String type = EtherType.of(message).toString();
     long slot = PaxosLabels.slot(message);
     String ballot = PaxosLabels.ballot(message);
+    ServiceRun service = context.serviceRuns.get(classifier.serviceIndexOf(frame));
     if (protocol != null && message instanceof Message.Accept wrapper) {
-      RunWatch watch = context.serviceRuns.get(classifier.serviceIndexOf(frame)).watch;
-      LongMessages.Label label = watch.longMessages.label(wrapper, protocol);
+      LongMessages.Label label = service.watch.longMessages.label(wrapper, protocol);
       type = label.text();
       slot = label.slot();
       ballot = "";
     }
     String from = names.getOrDefault(Ethernet.source(frame), "");
     String to = names.getOrDefault(Ethernet.destination(frame), "");
-    String text = type.concat(beyond(lane, frame, to));
+    String text = type.concat(beyond(next, frame, to));
     boolean received = kind == TraceEvent.Kind.RECEIVE;
     context.timeline.log(
         new TraceEvent(
             context.simulator.nowNs(),
-            (received ? lane.to() : lane.from()).name(),
+            received ? next : left,
             kind,
-            (received ? lane.from() : lane.to()).name(),
+            received ? left : next,
             slot,
             ballot,
-            comment.isEmpty() ? text : text + TraceEvent.REASON + comment,
+            (comment.isEmpty() ? text : text + TraceEvent.REASON + comment).concat(service.suffix),
             new TraceEvent.Detail(sentNs, from, to, context.requests.of(message), "", "")));
   }
 
+  private void logLostDatagram(String left, String next, byte[] frame, long sentNs, String reason) {
+    String request = context.requests.ofDatagram(frame);
+    if (!request.isEmpty()) {
+      String from = names.getOrDefault(Ethernet.source(frame), "");
+      String to = names.getOrDefault(Ethernet.destination(frame), "");
+      context.timeline.log(
+          new TraceEvent(
+              context.simulator.nowNs(),
+              left,
+              TraceEvent.Kind.DROP,
+              next,
+              TraceEvent.NO_SLOT,
+              "",
+              "DATAGRAM" + TraceEvent.REASON + reason,
+              new TraceEvent.Detail(sentNs, from, to, request, "", "")));
+    }
+  }
+
   /** Names the member that the frame is for, if that is not the next node. */
-  private static String beyond(Lane lane, byte[] frame, String to) {
+  private static String beyond(String next, byte[] frame, String to) {
     int node = Addressing.nodeOf(Ethernet.destination(frame));
     if (node == 0) {
       return " for the leader";
     }
-    return node > 0 && !to.isEmpty() && !to.equals(lane.to().name()) ? " for " + to : "";
+    return node > 0 && !to.isEmpty() && !to.equals(next) ? " for " + to : "";
   }
 }

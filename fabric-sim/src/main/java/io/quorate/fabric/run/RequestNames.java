@@ -168,6 +168,18 @@ final class RequestNames implements TraceLog {
         .collect(Collectors.joining(", "));
   }
 
+  /** The request in a plain UDP frame, or that the frame answers; empty for none. */
+  String ofDatagram(byte[] frame) {
+    int udp = Udp.at(frame);
+    if (udp < 0 || Udp.length(frame, udp) < Udp.BYTES) {
+      return "";
+    }
+    String key = key(Udp.payload(frame, udp));
+    long session =
+        SessionId.ofPacket(Ipv4.source(frame, Ipv4.at(frame)), Udp.sourcePort(frame, udp));
+    return datagrams.getOrDefault(session + key, names.getOrDefault(key, ""));
+  }
+
   private String ofDatagram(JoinedDatagrams.Part part) {
     String key = key(part.payload());
     long session = SessionId.ofPacket(part.client(), part.clientPort());

@@ -254,6 +254,14 @@ final class RunContext {
       watch(cable.forth(), names);
       watch(cable.back(), names);
     }
+    if (timeline.isOn()) {
+      LaneWatch inside =
+          new LaneWatch(this, LaneWatch.Edge.INSIDE, classifier, List.of(), names, protocol);
+      fabric
+          .switches()
+          .forEach(
+              (name, node) -> node.watchTableLosses(frame -> inside.lostInTables(name, frame)));
+    }
   }
 
   private void watch(Lane lane, Map<Long, String> names) {

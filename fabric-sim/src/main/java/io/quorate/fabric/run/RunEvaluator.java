@@ -172,6 +172,12 @@ final class RunEvaluator {
     figures.put(Figure.EVENTS, context.simulator.eventCount());
     figures.put(Figure.END_NS, context.simulator.nowNs());
     context.clientsStart.addFigures(figures);
+    for (int index = 0; index < verdicts.size(); index++) {
+      List<Long> lossesNs = context.serviceRuns.get(index).watch.leaders().lossesNs();
+      if (FailOvers.neverEnds(lossesNs, verdicts.get(index).history())) {
+        figures.merge(Figure.NEVER_BACK, 1L, Long::sum);
+      }
+    }
     long lastNs = verdicts.stream().mapToLong(each -> lastAnswerNs(each.history())).max().orElse(0);
     figures.put(Figure.DRAIN_NS, Math.max(0, lastNs - context.drainingSinceNs()));
     figures.put(Figure.CATCH_UP_NS, Math.max(0, caughtUpNs - drainedNs));

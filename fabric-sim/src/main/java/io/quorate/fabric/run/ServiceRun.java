@@ -50,7 +50,10 @@ final class ServiceRun {
 
   private final RunContext context;
   final int serviceIndex;
-  private final String suffix;
+
+  /** Ends the texts about this service: the name of its group, if the fabric has several. */
+  final String suffix;
+
   private int processes;
 
   /** Empty until they are first asked for, since the fabric is built after its observers. */

@@ -35,6 +35,20 @@ class FailOversTest {
   }
 
   @Test
+  void aFailOverNeverEndsIfARequestStaysOpenAndNoLaterOneIsAnswered() {
+    request(0, 0, 35);
+    assertThat(FailOvers.neverEnds(List.of(30L), history.history())).isFalse();
+
+    history.invoke(1, "read", null, 40);
+    assertThat(FailOvers.neverEnds(List.of(30L), history.history())).isTrue();
+    assertThat(FailOvers.neverEnds(List.of(), history.history())).isFalse();
+
+    request(0, 50, 90);
+    assertThat(FailOvers.neverEnds(List.of(30L), history.history())).isFalse();
+    assertThat(FailOvers.neverEnds(List.of(30L, 95L), history.history())).isTrue();
+  }
+
+  @Test
   void aWaitCountsFromItsRequestAndOnceForSeveralLosses() {
     request(0, 10, 90);
 

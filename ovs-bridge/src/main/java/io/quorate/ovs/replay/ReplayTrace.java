@@ -121,7 +121,7 @@ final class ReplayTrace {
                 from,
                 PaxosLabels.slot(message),
                 PaxosLabels.ballot(message),
-                EtherType.of(message).toString(),
+                EtherType.of(message) + suffix,
                 new Detail(sentNs, from, name, requests(message), "", "")));
       }
     }

@@ -87,6 +87,7 @@ final class Occurrence {
   String mishap() {
     int at = event.text().lastIndexOf(TraceEvent.REASON);
     String rest = at < 0 ? "" : event.text().substring(at + TraceEvent.REASON.length());
+    rest = rest.endsWith(")") ? Suspects.GROUP.matcher(rest).replaceFirst("") : rest;
     return kind() == Kind.DROP || rest.endsWith(" by a fault") ? rest : "";
   }
 

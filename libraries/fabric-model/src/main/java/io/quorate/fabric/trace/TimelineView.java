@@ -139,7 +139,9 @@ public final class TimelineView {
     if (!event.ballot().isEmpty()) {
       words.append(" b=").append(event.ballot());
     }
-    if (event.kind().isFrame() && (peerAt < 0 || event.kind() == TraceEvent.Kind.SEND)) {
+    if (event.kind() == TraceEvent.Kind.DROP && event.peer().isEmpty()) {
+      words.append(" lost");
+    } else if (event.kind().isFrame() && (peerAt < 0 || event.kind() == TraceEvent.Kind.SEND)) {
       boolean received = event.kind() == TraceEvent.Kind.RECEIVE;
       words
           .append(received ? " from " : " to ")

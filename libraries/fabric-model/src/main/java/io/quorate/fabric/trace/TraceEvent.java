@@ -66,7 +66,10 @@ public record TraceEvent(
     SEND,
     /** A frame from the peer reached the node. */
     RECEIVE,
-    /** A frame from the node to the peer was lost; the text ends with the reason. */
+    /**
+     * A frame from the node to the peer was lost or, without a peer, a frame in the node. The text
+     * gives the reason.
+     */
     DROP,
     /** The node's vote completed a quorum. The value is chosen, even if no learner knows it yet. */
     CHOSEN,
