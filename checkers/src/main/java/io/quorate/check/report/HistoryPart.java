@@ -22,6 +22,7 @@ public final class HistoryPart {
   private record Entry(
       String name,
       boolean timed,
+      long endNs,
       List<Integer> process,
       Map<Integer, String> clients,
       List<Integer> call,
@@ -34,10 +35,17 @@ public final class HistoryPart {
   private record Note(int at, String text) {}
 
   private final Page page;
+  private final long endNs;
   private final List<Entry> entries = new ArrayList<>();
 
   public HistoryPart(Page page) {
+    this(page, 0);
+  }
+
+  /** For the histories of a run that ended at this time of the page's axis. */
+  public HistoryPart(Page page, long endNs) {
     this.page = page;
+    this.endNs = endNs;
   }
 
   /** The time of the first event, or {@link Event#NO_TIME}. */
@@ -73,6 +81,7 @@ public final class HistoryPart {
         new Entry(
             name,
             timed,
+            timed ? endNs : 0,
             IntStream.range(0, history.size()).mapToObj(history::processOf).toList(),
             clients,
             IntStream.range(0, history.size()).mapToObj(history::callOf).toList(),

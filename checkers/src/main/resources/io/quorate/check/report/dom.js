@@ -34,6 +34,22 @@ export function table(heads, rows) {
   return element('table', '', ...head, ...body);
 }
 
+/**
+ * A table of the first items, with a button that adds the next ones.
+ * @template T @param {T[]} items @param {(item: T) => Child[]} row @param {number} atOnce
+ */
+export function growingTable(items, row, atOnce) {
+  const made = table([], []);
+  const grow = () => {
+    made.append(...table([], items.slice(made.rows.length, made.rows.length + atOnce).map(row)).rows);
+    const left = items.length - made.rows.length;
+    Object.assign(more, { hidden: !left, textContent: left > atOnce ? `Show ${atOnce} of ${left.toLocaleString('en')} more` : `Show ${left} more` });
+  };
+  const more = button('', grow, 'more');
+  grow();
+  return element('div', '', made, ...(more.hidden ? [] : [more]));
+}
+
 /** A table of names and values, without the rows whose value is empty. @param {[string, Child][]} rows */
 export function facts(rows) {
   const filled = rows.filter(([, value]) => value !== '');

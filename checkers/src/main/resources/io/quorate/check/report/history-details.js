@@ -90,7 +90,12 @@ export function verdictTab() {
 
 /** The checker's explanations, as the command prints them. */
 export function reports() {
-  return entries.map(({ name, findings }) => element('pre', '', `${name && `${name}: `}${findings.explanation}`));
+  return entries.map(({ name, findings, clients }) => {
+    const named = findings.explanation
+      .replace(/(?<=^ +operation \d+ +)process (\d+) *(?= events )/gm, (whole, id) => clients[id]?.padEnd(whole.length) ?? whole)
+      .replace(/(?<=\(operation \d+, )process (\d+)(?=\))/g, (whole, id) => clients[id] ?? whole);
+    return element('pre', '', `${name && `${name}: `}${named}`);
+  });
 }
 
 /** The shown operation before or after the selected one, or else the cursor. @param {number} direction */

@@ -7,12 +7,14 @@ import { json, numbers, sums, times } from 'report/packed.js';
  * @property {number} number its number in its history
  * @property {string} process
  * @property {number} row
+ * @property {number} history the index of its entry
  * @property {string} text
  * @property {string} outcome ok, fail or info
  * @property {string} error
  * @property {number} from
  * @property {number} to Infinity if it never returned
  * @property {number} end where its bar ends: at its return, or when its client gave up
+ * @property {number} gaveUp when its client gave up, or Infinity
  * @property {Order} [order]
  * @property {number} step its place in that order
  * @property {{refused: boolean, why: string}} [blocked]
@@ -38,6 +40,7 @@ import { json, numbers, sums, times } from 'report/packed.js';
  * @typedef {object} Entry
  * @property {string} name
  * @property {boolean} timed
+ * @property {number} endNs
  * @property {number[]} process
  * @property {Record<number, string>} clients
  * @property {number[]} call
@@ -72,7 +75,8 @@ export const involved = [];
 
 const columns = await Promise.all(entries.map((_, i) => Promise.all([times(`times-${i}`), sums(`invoked-${i}`), numbers(`lengths-${i}`)])));
 
-export const lastTime = d3.max(columns, ([clock]) => clock.at(-1)) ?? 0;
+/** A run may go on after the last event of its histories. */
+export const lastTime = d3.max(columns, ([clock], i) => Math.max(clock.at(-1) ?? 0, entries[i].endNs)) ?? 0;
 
 /** @param {Operation[]} own @param {string} prefix */
 function addRows(own, prefix) {
@@ -90,7 +94,7 @@ function addRows(own, prefix) {
     const all = row.flat();
     all.forEach((each, i) => {
       each.row = rows.length;
-      each.end = Math.min(each.to, each.end, all[i + 1]?.from ?? lastTime);
+      each.end = Math.min(each.to, each.gaveUp, all[i + 1]?.from ?? lastTime);
     });
     rows.push({ name: prefix + all[0].process + (row.length > 1 ? ` +${row.length - 1}` : ''), operations: all });
   }
@@ -99,7 +103,7 @@ function addRows(own, prefix) {
 /** @param {Operation[]} process */
 function lastSeen(process) {
   const last = process[process.length - 1];
-  return [last.to, last.end].find(Number.isFinite) ?? last.from;
+  return [last.to, last.gaveUp, last.end || Infinity].find(Number.isFinite) ?? last.from;
 }
 
 /** Spreads the steps over the times at which they can take effect. @param {Operation[]} steps @param {number} limit */
@@ -144,12 +148,14 @@ entries.forEach((entry, index) => {
     number,
     process: entry.clients[entry.process[number]] ?? `process ${entry.process[number]}`,
     row: 0,
+    history: index,
     text: entry.calls[call].replace(/^request (?=")/, '').replace(/^txn \[\[.*\]\] → (?=\[\[)/s, 'txn '),
     outcome: entry.outcomes[call],
     error: entry.errors[number] ?? '',
     from: clock[invoked[number]],
     to: lengths[number] < 0 ? Infinity : clock[invoked[number] + lengths[number]],
-    end: lengths[number] < -1 ? clock[invoked[number]] - lengths[number] - 2 : Infinity,
+    end: 0,
+    gaveUp: lengths[number] < -1 ? clock[invoked[number]] - lengths[number] - 2 : Infinity,
     step: -1,
   }));
   for (const each of own) operations.push(each);

@@ -1,12 +1,12 @@
 // The side pane with its tabs, and the ways to select something.
 import { fitLegibly, moveCursor, show } from 'report/axis.js';
-import { button, byId, element, table } from 'report/dom.js';
+import { button, byId, element, growingTable } from 'report/dom.js';
 import { counted } from 'report/format.js';
 import { cached, focused, highlighted, labelOf, onPaint, repaint, resolve, state, subjects, update } from 'report/state.js';
 
 /** @typedef {import('report/state.js').Ref} Ref */
 
-const RESULTS_MAX = 100;
+const RESULTS_AT_ONCE = 100;
 
 /** @type {Map<string, () => Node[]>} */
 const tabs = new Map();
@@ -72,28 +72,18 @@ function details() {
   return [element('p', 'subject', labelOf(state.selected)), ...(found.subject.details?.(found.id) ?? [])];
 }
 
+/** @type {() => Ref[]} */
 const matches = cached(
   () => query,
-  () => {
-    /** @type {Ref[]} */
-    const found = [];
-    for (const [kind, subject] of query ? subjects : []) {
-      let room = RESULTS_MAX;
-      for (const id of subject.find?.(query) ?? []) {
-        found.push(`${kind}:${id}`);
-        if (--room === 0) break;
-      }
-    }
-    return found;
-  },
+  () => [...(query ? subjects : [])].flatMap(([kind, subject]) => Array.from(subject.find?.(query) ?? [], (id) => `${kind}:${id}`)),
 );
 
 function results() {
   if (!query) return [element('p', 'faint', 'Type a text, “slot 17” or “operation 5” into the search field.')];
   const found = matches();
-  const first = found.length < RESULTS_MAX ? '' : 'The first ';
-  const count = found.length ? `${first}${counted(found.length, 'match', 'matches')}; Enter goes to the next.` : 'Nothing matches.';
-  return [element('p', 'faint', count), table([], found.map((ref) => [link(ref, labelOf(ref), 'Search')]))];
+  const count = found.length ? `${counted(found.length, 'match', 'matches')}; Enter goes to the next.` : 'Nothing matches.';
+  const remarks = [...subjects.values()].map((subject) => subject.remark?.(query) ?? '').filter(Boolean);
+  return [...[count, ...remarks].map((text) => element('p', 'faint', text)), growingTable(found, (ref) => [link(ref, labelOf(ref), 'Search')], RESULTS_AT_ONCE)];
 }
 
 function listenToSearch() {
@@ -105,8 +95,16 @@ function listenToSearch() {
   field.addEventListener('keydown', ({ key }) => {
     const found = matches();
     if (key === 'Enter' && found.length) goTo(found[(found.indexOf(state.selected) + 1) % found.length], 'Search');
-    if (key === 'Escape') field.blur();
+    if (key !== 'Escape') return;
+    field.value = query = '';
+    field.blur();
+    showUsualTab();
   });
+}
+
+/** The details of what is selected, or else the first tab. */
+export function showUsualTab() {
+  showTab(resolve(state.selected)?.subject.details ? 'Details' : [...tabs.keys()][0]);
 }
 
 export function addSide() {

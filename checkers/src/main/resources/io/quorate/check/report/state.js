@@ -17,6 +17,7 @@
  * @property {(id: number) => {events?: Iterable<number>, operations?: Iterable<number>}} members
  * @property {(id: number) => Node[]} [details]
  * @property {(query: string) => Iterable<number>} [find] the query is in lower case
+ * @property {(query: string) => string} [remark] what a reader must know about the matches
  * @property {boolean} [isolates] whether going to it hides everything else
  */
 

@@ -59,6 +59,7 @@ public final class SavedRun {
   private final List<CheckedHistory> histories = new ArrayList<>();
   private String outcome = "unknown";
   private long endNs;
+  private long framesLost = -1;
   private @Nullable NeededFaults neededFaults;
   private @Nullable ViolationFile firstViolation;
 
@@ -97,6 +98,7 @@ public final class SavedRun {
     outcome = summary.has("outcome") ? summary.text("outcome") : outcome;
     String end = isLive() ? "duration-ns" : "end-ns";
     endNs = summary.has(end) ? summary.number(end) : 0;
+    framesLost = summary.has("frames-lost") ? summary.number("frames-lost") : -1;
     if (isLive()) {
       if (firstViolation != null) {
         violations.add(firstViolation.violation());
@@ -177,6 +179,11 @@ public final class SavedRun {
   /** When the run ended, or 0 if the summary does not say. */
   public long endNs() {
     return endNs;
+  }
+
+  /** How many frames the summary counts as lost, or -1 if it does not say. */
+  public long framesLost() {
+    return framesLost;
   }
 
   /** What a live run has found outside its replay has no name, and counts as at its end. */

@@ -86,7 +86,7 @@ final class ViolationCause {
             rule, FaultSentence.of(run.neededFaults(), graph), sentence(blame, narration)),
         rule,
         violation.timeNs(),
-        slot(),
+        slot(what),
         "",
         history == null ? "" : history.file(),
         history == null
@@ -128,8 +128,13 @@ final class ViolationCause {
     return invariant.isShownBy(Evidence.STALL);
   }
 
-  private long slot() {
-    return suspects.slots().stream().findFirst().orElse(TraceEvent.NO_SLOT);
+  /** The suspects also have the slots next to those that the violation names. */
+  private long slot(String what) {
+    return suspects.slots().stream()
+        .filter(slot -> Pattern.compile("\\bslot " + slot + "\\b").matcher(what).find())
+        .findFirst()
+        .or(() -> suspects.slots().stream().findFirst())
+        .orElse(TraceEvent.NO_SLOT);
   }
 
   private SavedRun.@Nullable CheckedHistory history() {

@@ -34,6 +34,7 @@ public final class RunPage {
       boolean plain,
       boolean hasTimeline,
       long endNs,
+      long framesLost,
       String summary,
       List<Node> nodes,
       List<Link> links,
@@ -68,7 +69,7 @@ public final class RunPage {
       timeline.add(event, position);
       clients.add(event);
     });
-    HistoryPart histories = new HistoryPart(page);
+    HistoryPart histories = new HistoryPart(page, run.endNs());
     for (SavedRun.CheckedHistory each : run.histories()) {
       String name = run.histories().size() == 1 ? "" : "group " + each.group();
       histories.add(name, each.history(), each.findings(), 0, clients.of(each.history()));
@@ -88,6 +89,7 @@ public final class RunPage {
         fabric != null && !fabric.hasPaxos(),
         run.hasTimeline(),
         run.endNs(),
+        run.framesLost(),
         run.has("summary.txt") ? TextFile.read(run.file("summary.txt")).text() : "",
         fabric == null ? List.of() : nodes(fabric),
         fabric == null ? List.of() : links(fabric),

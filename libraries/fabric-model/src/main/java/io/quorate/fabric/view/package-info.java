@@ -3,8 +3,7 @@
  * of {@code io.quorate.check.report}. The classes pack the run's files; the scripts beside them
  * draw.
  *
- * <p>The page's URL records what the user is looking at. If the fabric has several groups,
- * selecting a slot shows the messages of that slot number in all groups.
+ * <p>The page's URL records what the user is looking at.
  *
  * <p>Internal: may change in any version.
  */

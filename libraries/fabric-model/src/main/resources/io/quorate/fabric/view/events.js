@@ -24,7 +24,7 @@ const [described, packed, position, time, flight, shapeColumn, slotColumn, reque
 ]);
 
 /**
- * @type {{outcome: string, live: boolean, plain: boolean, hasTimeline: boolean, endNs: number, summary: string,
+ * @type {{outcome: string, live: boolean, plain: boolean, hasTimeline: boolean, endNs: number, framesLost: number, summary: string,
  *   nodes: NodeOfRun[], links: Link[], members: {node: string, group: number, number: number}[],
  *   cause: Cause | null, causeHistory: number}}
  */
@@ -36,25 +36,32 @@ export const timeline = packed;
 export { time };
 export const count = time.length;
 
+/** In a fabric with several groups, an event's text ends with its group. */
+const GROUP = / ?\(group (\d+)\)$/;
+
+export const hasGroups = new Set(run.members.map(({ group }) => group)).size > 1;
+
 /**
  * Puts members' names in place of the node numbers in what a member says of the leader.
  * @param {string} words @param {string} text the event's text, which ends with its group if there are several
  */
 function withNames(words, text) {
-  const group = /\(group (\d+)\)$/.exec(text)?.[1];
+  const group = GROUP.exec(text)?.[1];
   return words.replace(/(?<=^|, )(trusts|hands over to) node (\d+)/g, (whole, verb, number) => {
     const member = run.members.find((each) => each.number === Number(number) && (!group || each.group === Number(group)));
     return member ? `${verb} ${member.node}` : whole;
   });
 }
 
-/** The texts of an event. A frame goes from `source` to `target` over one link; `from` and `to` are its ends. */
+/** The texts of an event. A frame goes from `source` to `target` over one link; `from` and `to` are its ends. A frame that is lost inside a node has no target. */
 const shapes = timeline.shapes.map(([kind, node, peer, ballot, text, from, to, role, status]) => {
   const isFrame = kind === 'receive' || kind === 'drop';
   const [source, target] = kind === 'receive' ? [peer, node] : [node, isFrame ? peer : ''];
   const type = isFrame ? (/^[^\s,:([{]+/.exec(text)?.[0] ?? '') : '';
   const words = /^(state|note|election)$/.test(kind) ? withNames(text, text) : text;
-  return { kind, node, ballot, text: words, recorded: text, from, to, role, status: withNames(status, text), isFrame, source, target, type };
+  const group = Number((hasGroups && GROUP.exec(text)?.[1]) || 0);
+  const reason = kind === 'drop' ? (/: ([^:]*)$/.exec(text.replace(GROUP, ''))?.[1] ?? '') : '';
+  return { kind, node, group, reason, ballot, text: words, recorded: text, from, to, role, status: withNames(status, text), isFrame, source, target, type };
 });
 
 /** @typedef {(typeof shapes)[number]} Shape */
@@ -87,11 +94,17 @@ function sparse(column) {
 export const slot = sparse(slotColumn);
 const request = sparse(requestColumn);
 
-/** The client and number that name the event's request, such as "c1.0 17", or nothing. @param {number} event */
-export function requestOf(event) {
+const batches = timeline.requests.map((names) => names.split(', ').map((name) => name.split(' ', 2).join(' ')));
+
+/** The client and number that name each request of an event, such as "c1.0 17". @param {number} event */
+export function requestsOf(event) {
   const { kind, text } = shapeOf(event);
-  const named = kind === 'request' || kind === 'retry' || kind === 'reply' ? text : (timeline.requests[request[event]] ?? '');
-  return named.split(' ', 2).join(' ');
+  return kind === 'request' || kind === 'retry' || kind === 'reply' ? [text.split(' ', 2).join(' ')] : (batches[request[event]] ?? []);
+}
+
+/** The event's group, or 0 if the fabric has only one, or the event does not say. @param {number} event */
+export function groupOf(event) {
+  return shapeOf(event).group;
 }
 
 /** @param {string} a @param {string} b */
@@ -154,9 +167,12 @@ export const types = (() => {
 })();
 
 const PAXOS_TYPES = ['ACCEPT', 'LEARN', 'PREPARE', 'CLIENT', 'PROMISE'];
-export const isPaxos = types.includes('TRUST');
+export const isPaxos = types.includes('TRUST') || (types.includes('ACCEPT') && types.includes('LEARN'));
 const coloured = isPaxos ? PAXOS_TYPES : types.filter((type) => type !== 'REPLY').slice(0, PAXOS_TYPES.length);
 const typeColours = new Map(coloured.map((type, i) => [type, `series-${i}`]));
+
+/** The types of message, those with a colour of their own first. */
+export const typesByColour = d3.sort(types, (type) => !typeColours.has(type));
 
 /** The kinds of event that the run has. */
 export const kinds = new Set(shapes.map(({ kind }) => kind));
@@ -204,9 +220,10 @@ function numbersText(event, text) {
 
 /** The text of a frame with its slot and ballot, without the reason for a loss. @param {number} event */
 export function frameText(event) {
-  const { text, kind } = shapeOf(event);
-  const what = kind === 'drop' ? text.replace(/: [^:]*$/, '') : text;
-  return what + numbersText(event, what);
+  const { text, kind, group } = shapeOf(event);
+  const bare = group ? text.replace(GROUP, '') : text;
+  const what = kind === 'drop' ? bare.replace(/: [^:]*$/, '') : bare;
+  return what + numbersText(event, what) + (group ? ` (group ${group})` : '');
 }
 
 /** What happened, without the node's name. @param {number} event */

@@ -3,10 +3,11 @@ import { GUTTER, axis, scale, show } from 'report/axis.js';
 import { button, byId, publish } from 'report/dom.js';
 import { counted, instant } from 'report/format.js';
 import { drawGutter, emptyPanel, track } from 'report/panel.js';
-import { cached, filterKey, highlighted, state } from 'report/state.js';
+import { cached, filterKey, highlighted, resolve, state } from 'report/state.js';
 import { between } from 'report/surface.js';
 import { colourOf, during, eventText, frameText, kinds, lastUntil, nodes, run, sent, shapeOf, shapesOf, shown, slot, time, timeline } from 'view/events.js';
 import { addLegend } from 'view/legend.js';
+import { sendingsOf } from 'view/requests.js';
 import { leads, memberAt, members, stops } from 'view/spans.js';
 import { sentenceOf } from 'view/story.js';
 
@@ -97,10 +98,11 @@ function drawLanes({ surface, x, y, rowHeight }) {
   }
 }
 
-/** The two ends of a frame's arrow; that of a lost frame stops short. @param {Frame} frame @param {number} event */
+/** The two ends of a frame's arrow; that of a lost frame stops short, and that of one lost in a node stays there. @param {Frame} frame @param {number} event */
 function arrowOf({ x, y }, event) {
   const { source, target, kind } = shapeOf(event);
   const start = { x: x(sent[event]), y: y(source) };
+  if (!target) return [start, start];
   const end = { x: x(time[event]), y: y(target) };
   return kind === 'drop' ? [start, { x: Math.max(end.x, start.x + 8), y: between(start, end, 0.7).y }] : [start, end];
 }
@@ -136,7 +138,8 @@ function drawLabel(frame, event, brief) {
   if (isFrame) {
     const [start, end] = arrowOf(frame, event);
     const gap = Math.min(1, rowHeight / Math.abs(end.y - start.y));
-    const places = [gap / 2, 1 - gap / 2, gap * 0.3, gap * 0.7].map((share) => between(start, end, share));
+    const along = [gap / 2, 1 - gap / 2, gap * 0.3, gap * 0.7].map((share) => between(start, end, share));
+    const places = start === end ? [15, -15].map((offset) => ({ x: start.x, y: start.y + offset })) : along;
     const text = brief ? type + number : frameText(event).replace(/,[a-z_]+=/g, ' ');
     surface.label(text, places, { colour: colourOf(type), width: 190 });
   } else if (rowHeight >= 22 || !node) {
@@ -206,18 +209,17 @@ function drawEvents(frame, events) {
   for (const event of [...chosen, ...landmarks, ...rest].slice(0, LABELS_MAX)) drawLabel(frame, event, brief);
 }
 
-/** A client's own packets are not in the timeline: dashes join it to its request's first and last frame. @param {Frame} frame */
+/** Where the timeline lacks a client's own packets, dashes lead to each sending's first frame, and to the answer. @param {Frame} frame */
 function drawClientHops(frame) {
   const { surface, x, y } = frame;
-  const [request, reply] = ['request', 'reply'].map((kind) => shown().find((event) => shapeOf(event).kind === kind));
-  const frames = shown().filter((event) => shapeOf(event).kind === 'receive');
-  const [first] = frames;
-  const answers = frames.filter((event) => shapeOf(event).target === shapeOf(first).source && reply !== undefined && event < reply);
-  if (request === undefined || first === undefined || shapeOf(first).source === shapeOf(request).node) return;
-  const client = y(shapeOf(request).node);
-  surface.line({ x: x(time[request]), y: client }, arrowOf(frame, first)[0], 'faint', 1, true);
-  if (reply !== undefined && answers.length) surface.line(arrowOf(frame, answers[0])[1], { x: x(time[reply]), y: client }, 'faint', 1, true);
+  const { client, start, latencyNs, sendings, reply } = shownSendings();
+  const hops = start === client || !lanes().includes(start) ? [] : sendings.filter(({ first }) => first !== undefined && shapeOf(first).source === start);
+  for (const { event, first = 0 } of hops) surface.line({ x: x(time[event]), y: y(client) }, arrowOf(frame, first)[0], 'faint', 1, true);
+  if (hops.length && reply !== undefined) surface.line({ x: x(time[reply] - latencyNs), y: y(start) }, { x: x(time[reply]), y: y(client) }, 'faint', 1, true);
+  publish({ hops: hops.length });
 }
+
+const shownSendings = cached(() => state.focus, () => sendingsOf(resolve(state.focus)?.id ?? 0));
 
 /** Beside each member's name, its role at the cursor. @param {Frame} frame */
 function drawRoles({ surface, y }) {

@@ -1,9 +1,9 @@
 // The legend of the lanes. It lists what the filter lets through, and a click hides or shows an entry.
 import { button, element, legendKey } from 'report/dom.js';
 import { cached, focused, onPaint, state, update } from 'report/state.js';
-import { colourOf, kinds, shapeOf, types } from 'view/events.js';
+import { colourOf, kinds, shapeOf, types, typesByColour } from 'view/events.js';
 
-const TYPES_MAX = 6;
+const TYPES_MAX = 16;
 
 /** Each kind of event with its mark, colour and name. */
 const KINDS = [
@@ -28,7 +28,7 @@ function toggle(name, key) {
 function keys() {
   const only = focused()?.events;
   const present = new Set(only ? [...only].flatMap((event) => [shapeOf(event).type, shapeOf(event).kind]) : [...types, ...kinds]);
-  const listed = types.filter((type) => present.has(type)).slice(0, TYPES_MAX);
+  const listed = typesByColour.filter((type) => present.has(type)).slice(0, TYPES_MAX);
   return [
     ...listed.map((type) => toggle(type, legendKey('→', colourOf(type), type.slice(0, 20)))),
     ...KINDS.filter(([kind]) => present.has(kind)).map(([kind, mark, colour, name]) => toggle(kind, legendKey(mark, colour, name))),

@@ -1,5 +1,5 @@
 // What clients saw over time: their rate of answers, their latency, and outages.
-import { lastTime, operations } from 'report/history.js';
+import { entries, operations } from 'report/history.js';
 
 /** An outage lasts at least this many median latencies, and at least this long. */
 const OUTAGE_LATENCIES = 20;
@@ -7,15 +7,31 @@ const OUTAGE_NS = 50e6;
 
 const answered = operations.filter(({ to }) => Number.isFinite(to)).sort((a, b) => a.to - b.to);
 
-/** The spans in which requests waited and none was answered. @returns {{from: number, to: number}[]} */
-export function findOutages() {
-  const least = Math.max(OUTAGE_NS, OUTAGE_LATENCIES * (d3.median(answered, ({ from, to }) => to - from) ?? 0));
-  const answers = [0, ...answered.map(({ to }) => to), lastTime];
-  const gaps = d3.pairs(answers).filter(([from, to]) => to - from >= least);
+/**
+ * The spans in which some requests of one service waited, and none was answered.
+ * @param {import('report/history.js').Operation[]} own @param {number} end of the run
+ */
+function outagesOf(own, end) {
+  const ended = d3.sort(own.filter(({ to }) => Number.isFinite(to)), ({ to }) => to);
+  const least = Math.max(OUTAGE_NS, OUTAGE_LATENCIES * (d3.median(ended, ({ from, to }) => to - from) ?? 0));
+  const gaps = d3.pairs([0, ...ended.map(({ to }) => to), end]).filter(([from, to]) => to - from >= least);
   return gaps.flatMap(([from, to]) => {
-    const waiting = d3.min(operations, (each) => (each.from < to && each.end >= to ? Math.max(from, each.from) : undefined));
-    return waiting !== undefined && to - waiting >= least ? [{ from: waiting, to }] : [];
+    /** @type {{from: number, to: number, open: number}[]} */
+    const spans = [];
+    for (const each of own.filter((one) => one.from < to && Math.min(one.to, one.gaveUp) > from)) {
+      // A client that gives up may pause before its next request.
+      if ((spans.at(-1)?.to ?? -Infinity) + least <= each.from) spans.push({ from: Math.max(from, each.from), to: from, open: 0 });
+      const span = spans[spans.length - 1];
+      span.to = Math.max(span.to, Math.min(to, each.gaveUp));
+      if (to === end && Math.min(each.to, each.gaveUp) === Infinity) span.open++;
+    }
+    return spans.filter((span) => span.to - span.from >= least);
   });
+}
+
+/** Each has its service's name, and the requests that stayed open if it lasted to the end of the run. @param {number} end */
+export function findOutages(end) {
+  return d3.groups(operations, ({ history }) => history).flatMap(([history, own]) => outagesOf(own, end).map((each) => ({ ...each, name: entries[history].name })));
 }
 
 /** Counts times per second, in equal bins. @param {Iterable<number>} moments @param {number} end @param {number} bins */

@@ -26,7 +26,7 @@ const leaders = members
   .sort((a, b) => a.from - b.from);
 const faultSpans = faults.map((fault) => ({ ...fault, text: faultText(fault) }));
 /** The longest first, because labels are placed in this order. */
-const outages = d3.sort(findOutages(), ({ from, to }) => from - to);
+export const outages = cached(() => axis.end, () => d3.sort(findOutages(axis.end), ({ from, to }) => from - to));
 
 /** Puts each span into the first row where it fits, with its label if there are rows enough. @param {Frame} frame @param {Span[]} spans @param {boolean} labelled @returns {Span[][]} */
 function pack(frame, spans, labelled) {
@@ -92,14 +92,14 @@ function drawLatency({ surface, x }, values, bins, top) {
 
 /** @param {Frame} frame @param {number} top */
 function drawOutages({ surface, x }, top) {
-  for (const { from, to } of outages) {
+  for (const { from, to, name } of outages()) {
     const width = Math.max(2, x(to) - x(from));
     surface.fill(x(from), top + 1, width, CHART - 1, 'bad', 0.12);
     surface.fill(x(from), top + CHART - 2, width, 2, 'bad');
-    surface.targetBox(x(from), top, width, CHART, '', `Outage: no answer for ${duration(to - from)} from ${instant(from)}`);
+    surface.targetBox(x(from), top, width, CHART, '', `Outage${name && ` of ${name}`}: no answer for ${duration(to - from)} from ${instant(from)}`);
   }
-  for (const { from, to } of outages) {
-    surface.label(duration(to - from), [{ x: (x(from) + x(to)) / 2, y: top + 10 }], { colour: 'bad', bold: true });
+  for (const { from, to, name } of outages()) {
+    surface.label(`${name && `${name}: `}${duration(to - from)}`, [{ x: (x(from) + x(to)) / 2, y: top + 10 }], { colour: 'bad', bold: true });
   }
 }
 
@@ -152,7 +152,7 @@ function listen(surface, x) {
 
 export function addOverview() {
   const { body, note } = panel('above', 'Overview');
-  const surface = new Surface(body, 'Leaders, faults, rate of requests and latency over the whole run');
+  const surface = new Surface(body, 'Leaders, faults, rate of answers and latency over the whole run');
   const x = () => d3.scaleLinear([0, axis.end], [GUTTER + MARGIN, body.clientWidth - MARGIN]).clamp(true);
   const layout = cached(() => body.clientWidth, () => {
     const frame = { surface, x: x() };
@@ -160,7 +160,7 @@ export function addOverview() {
     const bins = Math.max(10, Math.floor(Math.min((body.clientWidth - GUTTER) / PIXELS_PER_BIN, Math.max(60, moments.length / 8))));
     return { frame, bins, leaderRows: pack(frame, leaders, false), faultRows: pack(frame, faultSpans, true), rate: rates(moments, axis.end, bins), latency: latencies(axis.end, bins) };
   });
-  if (outages.length) note.before(legendKey('▁', 'bad', `${counted(outages.length, 'outage')}: requests wait and none is answered`));
+  if (outages().length) note.before(legendKey('▁', 'bad', `${counted(outages().length, 'outage')}: requests wait and none is answered`));
   note.textContent = 'Drag to choose the range below';
   listen(surface, x);
   onPaint(() => {
@@ -175,11 +175,11 @@ export function addOverview() {
     drawName(surface, tops[1], 'Faults');
     drawSpans(frame, faultRows, tops[1], 'fault');
     if (!faults.length) why(1, run.hasTimeline ? 'None.' : 'Unknown: the run has no timeline.');
-    drawName(surface, tops[2], operations.length ? 'Requests a second' : 'Frames a second', drawRate(frame, rate, tops[2]));
+    drawName(surface, tops[2], operations.length ? 'Answers a second' : 'Frames a second', drawRate(frame, rate, tops[2]));
     drawOutages(frame, tops[2]);
     drawName(surface, tops[3], latency.length ? 'Latency (log)' : 'Latency', latency.length ? drawLatency(frame, latency, bins, tops[3]) : '');
     if (!latency.length) why(3, run.plain ? 'A plain network has no requests.' : 'No request was answered.');
     drawMarks(frame);
-    publish({ leaders: leaders.length, faults: faults.length, outages: outages.length });
+    publish({ leaders: leaders.length, faults: faults.length, outages: outages().length, longestOutage: Math.round(d3.max(outages(), ({ from, to }) => to - from) ?? 0) });
   });
 }

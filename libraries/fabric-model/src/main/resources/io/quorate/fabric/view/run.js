@@ -1,7 +1,7 @@
 // The page of `quorate view`: a whole run.
 import { axis, fit, fitLegibly } from 'report/axis.js';
 import { element, facts } from 'report/dom.js';
-import { counted, duration, instant } from 'report/format.js';
+import { capitalized, counted, duration, instant } from 'report/format.js';
 import { addHistorySubjects, neighbourOperation, reports, verdictTab } from 'report/history-details.js';
 import { addHistoryTrack } from 'report/history-track.js';
 import { entries, lastTime, operations } from 'report/history.js';
@@ -10,10 +10,12 @@ import { addRuler } from 'report/ruler.js';
 import { start } from 'report/shell.js';
 import { addTab, showTab } from 'report/side.js';
 import { resolve, state, update } from 'report/state.js';
-import { addRunSubjects, requestLink } from 'view/details.js';
+import { addEvents, lossesNote } from 'view/details.js';
 import { lastUntil, run, sent, shapeOf, shown, time, timeline } from 'view/events.js';
 import { addLanes, showLegibly } from 'view/lanes.js';
-import { addOverview } from 'view/overview.js';
+import { addOverview, outages } from 'view/overview.js';
+import { addRequests, requestLink } from 'view/requests.js';
+import { addSlots } from 'view/slots.js';
 import { addCauseSubjects, causeTab, failureTime, hasCause } from 'view/story.js';
 import { addTopology } from 'view/topology.js';
 
@@ -59,13 +61,20 @@ function summaryTab() {
   const lines = run.summary.trimEnd().split('\n');
   const before = lines.splice(0, Math.max(0, lines.findIndex((line) => line.startsWith('fabric '))));
   const named = facts(lines.map((line) => (line.slice(13, 15) === '  ' ? [line.slice(0, 15).trim(), line.slice(15)] : ['', line])));
-  return before.length ? [named, element('pre', 'wide', before.join('\n'))] : [named];
+  return [named, element('p', 'faint', lossesNote()), ...(before.length ? [element('pre', 'wide', before.join('\n'))] : [])];
+}
+
+/** A violation ends a run at any moment, so a failed run says nothing of this. */
+function neverBack() {
+  const lasting = run.cause ? [] : outages().filter(({ open }) => open > 0);
+  return lasting.map(({ name, from, to, open }) => `The service${name && ` of ${name}`} never came back: it answered nothing in the last ${duration(to - from)}, and ${counted(open, 'request')} stayed open.`).join(' ');
 }
 
 /** Why a run has no verdict, in the words of its summary. */
 function unchecked() {
   const reasons = [...run.summary.matchAll(/^not checked +(.*)/gm)].map(([, reason]) => reason);
-  return verdict() === 'unknown' && reasons.length ? `Not checked: ${reasons.join('; ')}.` : '';
+  const unknown = [...run.summary.matchAll(/^unknown +(.*)/gm)].map(([, reason]) => `${capitalized(reason)}.`);
+  return verdict() === 'unknown' ? [...unknown, ...(reasons.length ? [`Not checked: ${reasons.join('; ')}.`] : [])].join(' ') : '';
 }
 
 function verdict() {
@@ -75,7 +84,9 @@ function verdict() {
 
 axis.end = Math.max(1, run.endNs, timeline.lastNs, time.at(-1) ?? 0, lastTime);
 addCauseSubjects();
-addRunSubjects();
+addSlots();
+addRequests();
+addEvents();
 addHistorySubjects(requestLink);
 addOverview();
 addRuler();
@@ -90,7 +101,7 @@ if (hasCause) showFailure();
 else showSample();
 start({
   verdict: verdict(),
-  headline: [run.cause && `Broken rule: ${run.cause.rule}`.replace(/(\b0x\w{16})\w{8,}/g, '$1…'), unchecked(), leftOut()].filter(Boolean).join(' '),
+  headline: [run.cause && `Broken rule: ${run.cause.rule}`.replace(/(\b0x\w{16})\w{8,}/g, '$1…'), neverBack(), unchecked(), leftOut()].filter(Boolean).join(' '),
   facts: [
     `${run.live ? 'live' : 'simulated'} ${run.plain ? 'network' : 'run'} of ${duration(axis.end)}`,
     entries.length ? counted(operations.length, 'request') : '',

@@ -1,6 +1,6 @@
 // Turns events into spans of time: faults, and the roles of members.
 import { notes } from 'report/history.js';
-import { eventsLike, isPaxos, lastUntil, run, shapeOf, slot, time, timeline } from 'view/events.js';
+import { eventsLike, groupOf, hasGroups, isPaxos, lastUntil, run, shapeOf, slot, time, timeline } from 'view/events.js';
 
 /** @typedef {{from: number, to: number, text: string, node: string, event: number}} Fault */
 /** @typedef {{from: number, to: number, role: string, ballot: string, event: number}} Term */
@@ -96,15 +96,14 @@ function termsOf(node, events, number) {
 }
 
 function findMembers() {
-  const severalGroups = new Set(run.members.map(({ group }) => group)).size > 1;
   const telling = eventsLike(({ kind, node, role, status }) => !!node && (!!role || !!status || /^(election|delivered|note)$/.test(kind)));
   const byNode = d3.group(telling, (event) => shapeOf(event).node);
   const unlisted = run.plain ? [] : [...byNode.keys()].sort().map((node) => ({ node, group: 0, number: undefined }));
   return (run.members.length ? run.members : unlisted).map(({ node, group, number }) => {
-    const events = (byNode.get(node) ?? []).filter((event) => !severalGroups || shapeOf(event).text.endsWith(`(group ${group})`));
+    const events = (byNode.get(node) ?? []).filter((event) => !hasGroups || groupOf(event) === group);
     return {
       node,
-      name: severalGroups ? `${node} (group ${group})` : node,
+      name: hasGroups ? `${node} (group ${group})` : node,
       terms: termsOf(node, events, number),
       statuses: events.filter((event) => shapeOf(event).status),
       deliveries: events.filter((event) => shapeOf(event).kind === 'delivered' && slot[event] >= 0),

@@ -6,6 +6,7 @@ import { firstIds, operations, spanOf } from 'report/history.js';
 import { link } from 'report/side.js';
 import { subjects } from 'report/state.js';
 import { eventsAt, eventsLike, run, spanOfEvents, time } from 'view/events.js';
+import { slotLink } from 'view/steps.js';
 
 const { cause } = run;
 const story = (cause?.outline ?? []).map(({ text, events }) => ({ text, events: eventsAt(events) }));
@@ -52,7 +53,7 @@ export function causeTab() {
     if (events.length) item.title = timeText(time[Math.max(...events)]);
     return item;
   });
-  const slot = cause.slot >= 0 ? link(`slot:${cause.slot}`, `${cause.slot}, with its votes`) : '';
+  const slot = cause.slot >= 0 ? slotLink(cause.slot) : '';
   const why = run.hasTimeline ? 'No event of the timeline is tied to this failure.' : 'The run has no timeline, so there is no story.';
   return [
     ...cause.summary.slice(1).map((text) => element('p', '', text)),

@@ -59,6 +59,10 @@ function drawFrames({ surface, at }) {
   });
   for (const event of flying.slice(0, FRAMES_MAX)) {
     const { source, target, type, kind } = shapeOf(event);
+    if (!target) {
+      surface.cross({ x: at(source).x, y: at(source).y + 16 }, 3);
+      continue;
+    }
     const way = route(links, source, target);
     const hops = (way.length - 1) * (kind === 'drop' ? 0.3 : (state.cursor - sent[event]) / (time[event] - sent[event] || 1));
     const hop = Math.max(0, Math.min(way.length - 2, Math.floor(hops)));
