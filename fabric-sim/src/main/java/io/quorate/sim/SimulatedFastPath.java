@@ -167,7 +167,7 @@ final class SimulatedFastPath implements LoadedProgram, InterpretedProgram.Kerne
 
   /** Lets the runs go on that are due. */
   void advance() {
-    if (nowNs() >= resumeNs) {
+    if (nowNs() >= resumeNs || entry.isCrowded()) {
       finishRun();
     }
     if (nowNs() >= kickNs) {
