@@ -110,6 +110,8 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients, boolean use
     clients.ask(new LoadGenerator.Pace(load.count(), 0, TIMEOUT_NS, load.poll()));
     clients.awaitAnswers(load.count());
     Wait.sleep(SETTLE_MS);
+    var _ = clients.figures();
+    clients.awaitAnswers(load.count()); // After a long stop, a fabric may stall once more.
   }
 
   private void pause() {
