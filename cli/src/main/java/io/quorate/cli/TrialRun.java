@@ -75,11 +75,10 @@ final class TrialRun {
       return;
     }
     // A compare-and-set has two values, once the client has seen one.
-    String writes =
-        "%s:clients=1,askers=1,keys=1,think=0,requests=12,reads=0,appends=0,deletes=0,puts=1,cas=%s,bytes=%s";
     Workload longest =
         Workload.parse(
-            writes.formatted(asked.protocol().text(), Math.min(1, asked.compares()), bytes));
+            "%s:clients=1,askers=1,keys=1,think=0,requests=12,reads=0,appends=0,deletes=0,puts=1,cas=%s,bytes=%s"
+                .formatted(asked.protocol().text(), Math.min(1, asked.compares()), bytes));
     Scenario scenario =
         new Scenario(calm.fabric(), longest, FaultSchedule.NONE, calm.seed(), calm.durationNs());
     Set<String> drops = execute(scenario).drops().keySet();

@@ -75,7 +75,7 @@ final class LivePagesIT {
       assertThat(page.count("faults")).isEqualTo(1);
       assertThat(page.count("leaders")).isGreaterThan(1);
       assertThat(Double.parseDouble(page.figure("longestOutage")))
-          .isLessThanOrEqualTo(summary.number("longest-wait-ns"));
+          .isLessThanOrEqualTo((double) summary.number("longest-wait-ns"));
       Legibility.assertOf(page);
 
       page.search("ACCEPT #3");

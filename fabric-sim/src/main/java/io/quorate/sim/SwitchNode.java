@@ -302,11 +302,11 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   /** The fast path writes to a host's port, past the tables. False if the frame is lost there. */
   boolean writeTo(Host to, byte[] frame) {
     Lane lane = hostLanes.get(to.name());
-    boolean isOpen = lane != null && !planeDown && lane.carrier() && lane.hasRoom();
-    if (isOpen) {
-      lane.send(frame);
+    if (lane == null || planeDown || !lane.carrier() || !lane.hasRoom()) {
+      return false;
     }
-    return isOpen;
+    lane.send(frame);
+    return true;
   }
 
   @Override

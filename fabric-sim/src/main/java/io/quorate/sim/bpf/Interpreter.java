@@ -119,7 +119,7 @@ final class Interpreter {
       case ALU -> registers[to] = compute(opcode, left, right, 63);
       case ALU32 -> registers[to] = compute(opcode, left & LOW, right, 31) & LOW;
       case JUMP -> next += holds(opcode, left, right) ? offset : 0;
-      case JUMP32 -> next += holds(opcode, (int) left, (int) right) ? offset : 0;
+      case JUMP32 -> next += holds(opcode, left << 32, right << 32) ? offset : 0;
       default -> throw unknown();
     }
   }

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The fast path's program in the kernel, until this is closed or the process ends. Its memory lasts
@@ -170,7 +171,7 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
   @Override
   public void awaitRun() {
     if (++spins % SPINS_MAX == 0) {
-      Thread.yield();
+      LockSupport.parkNanos(1);
     }
     Thread.onSpinWait();
   }

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.Test;
 @Live(openVSwitch = true)
 final class KernelProgramTest {
 
-  private static final String LOAD = "kv:askers=2,clients=2,think=5ms,bytes=%s";
   private static final int ENTRIES = 150;
   private static final int DAMAGED_ONE_IN = 8;
 
@@ -84,7 +83,7 @@ final class KernelProgramTest {
   }
 
   private List<Sample> samples(TestFabric fabric) {
-    String workload = LOAD.formatted(random.nextInt(500));
+    String workload = "kv:askers=2,clients=2,think=5ms,bytes=" + random.nextInt(500);
     CompletableFuture<?> load =
         CompletableFuture.runAsync(() -> {
           try {
