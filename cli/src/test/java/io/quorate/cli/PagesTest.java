@@ -87,8 +87,8 @@ final class PagesTest {
   }
 
   private static List<String> texts(String selector) {
-    String all = "[...document.querySelectorAll('%s')].map(each => each.textContent).join('\\n')";
-    return browser().evaluate(all.formatted(selector)).lines().toList();
+    String all = "[...document.querySelectorAll('" + selector + "')]";
+    return browser().evaluate(all + ".map(each => each.textContent).join('\\n')").lines().toList();
   }
 
   private static String tab(String name) {
@@ -109,7 +109,7 @@ final class PagesTest {
     Browser page = open(run);
 
     assertThat(Double.parseDouble(page.figure("longestOutage")))
-        .isCloseTo(summary(run).number("longest-wait-ns"), within(20e6));
+        .isCloseTo((double) summary(run).number("longest-wait-ns"), within(20e6));
     assertThat(page.text("#headline")).contains("never came back", "6 requests stayed open");
     assertThat(tab("Summary"))
         .contains("6 open at the end", "a leader was lost, and the service never came back");

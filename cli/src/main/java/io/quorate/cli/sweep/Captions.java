@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -76,7 +77,7 @@ final class Captions {
         : " A simulated message takes " + String.join(", and ", parts) + ".";
   }
 
-  private static String times(TreeSet<Long> timesNs) {
+  private static String times(SortedSet<Long> timesNs) {
     List<String> texts = timesNs.stream().map(ns -> ns == 0 ? "no time" : Units.time(ns)).toList();
     return texts.size() > COSTS_MAX
         ? "from " + texts.getFirst() + " to " + texts.getLast()

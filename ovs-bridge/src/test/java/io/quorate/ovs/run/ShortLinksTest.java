@@ -29,8 +29,9 @@ final class ShortLinksTest {
           - {between: [A, B], latency: 30us}
           - {between: [B, C], latency: 30us}
         paxos: {members: [A, B, C], leader: A}
-        """;
-    return FabricFile.parse(new TextFile("near.yaml", text.formatted(ofClient)));
+        """
+            .formatted(ofClient);
+    return FabricFile.parse(new TextFile("near.yaml", text));
   }
 
   @ParameterizedTest
