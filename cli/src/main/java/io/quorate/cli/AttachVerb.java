@@ -139,7 +139,7 @@ final class AttachVerb implements Callable<Integer>, Checkable {
       negatable = true,
       description =
           "Let a BPF program order the requests and choose the replies. Default: where the kernel"
-              + " allows it.")
+              + " allows it, unless you give --no-fast-path.")
   private @Nullable Boolean fastPath;
 
   @Option(

@@ -55,7 +55,7 @@ final class HelpTest {
         .lines()
         .map(String::strip)
         .filter(line -> line.startsWith("--"))
-        .map(line -> line.replaceFirst("[ =.].*", ""))
+        .map(line -> line.replaceFirst("[ =.].*", "").replace("[no-]", ""))
         .forEach(option -> assertThat(page).contains("`" + option));
   }
 
