@@ -109,7 +109,7 @@ final class PagesTest {
     Browser page = open(run);
 
     assertThat(Double.parseDouble(page.figure("longestOutage")))
-        .isCloseTo((double) summary(run).number("longest-wait-ns"), within(20e6));
+        .isCloseTo((double) summary(run).number("end-ns") - 200e6, within(20e6));
     assertThat(page.text("#headline")).contains("never came back", "6 requests stayed open");
     assertThat(tab("Summary"))
         .contains("6 open at the end", "a leader was lost, and the service never came back");
