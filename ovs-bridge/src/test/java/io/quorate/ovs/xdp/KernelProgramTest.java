@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.fabric.fastpath.Bytecode;
 import io.quorate.fabric.fastpath.JournalEntry;
 import io.quorate.fabric.fastpath.JournalEntry.Fate;
+import io.quorate.fabric.fastpath.LoadedProgram;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
@@ -22,6 +23,8 @@ import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -112,13 +115,24 @@ final class KernelProgramTest {
                 bpf.share(variable, Bytecode.MEMORY_BYTES)
                     .asByteBuffer()
                     .order(ByteOrder.LITTLE_ENDIAN);
-            ByteBuffer before = copy(live);
+            ByteBuffer before = copyInsideGate(live);
             long end = before.getLong(TwinProgram.NEXT) + ENTRIES;
             Patience.until(
                 "no frames", () -> load.isDone() || live.getLong(TwinProgram.NEXT) > end);
             return new Sample(before, copy(live));
           }
         });
+  }
+
+  /** Poses as a run, since sessions that go on during the copy would refuse the sample's frames. */
+  private static ByteBuffer copyInsideGate(ByteBuffer live) {
+    VarHandle word = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    Patience.until(
+        "the gate stays shut",
+        () -> word.compareAndSet(live, LoadedProgram.GATE, LoadedProgram.OPEN, LoadedProgram.BUSY));
+    ByteBuffer copy = copy(live).putLong(LoadedProgram.GATE, LoadedProgram.OPEN);
+    word.setVolatile(live, LoadedProgram.GATE, LoadedProgram.OPEN);
+    return copy;
   }
 
   private static ByteBuffer copy(ByteBuffer of) {
