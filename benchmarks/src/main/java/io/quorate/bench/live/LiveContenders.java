@@ -69,7 +69,7 @@ final class LiveContenders implements AutoCloseable {
   Entrant inSwitches(Setup setup, String... options) {
     return enter(
         String.join(" ", setup.title, String.join(" ", options)).strip(),
-        () -> launch(checkout, text(setup), options),
+        () -> launch(checkout, text(checkout, setup), options),
         live -> ClientCodec.of(live.fabric()));
   }
 
@@ -77,7 +77,7 @@ final class LiveContenders implements AutoCloseable {
   Entrant beside(Path other, Setup setup) {
     return enter(
         setup.title + ", other checkout",
-        () -> launch(other, text(setup)),
+        () -> launch(other, text(other, setup)),
         live -> ClientCodec.of(live.fabric()));
   }
 
@@ -96,7 +96,7 @@ final class LiveContenders implements AutoCloseable {
     all.addAll(List.of(options));
     return enter(
         String.join(" ", title, String.join(" ", options)).strip(),
-        () -> launch(checkout, text(Setup.VOLATILE), all.toArray(String[]::new)),
+        () -> launch(checkout, text(checkout, Setup.VOLATILE), all.toArray(String[]::new)),
         live -> ClientCodec.of(live.fabric()));
   }
 
@@ -117,7 +117,7 @@ final class LiveContenders implements AutoCloseable {
             + " "
             + option
             + (by.equals(checkout) ? "" : ", other checkout"),
-        () -> launch(by, text(setup), "--server", MEMCACHED + "$SERVICE_PORT", option),
+        () -> launch(by, text(by, setup), "--server", MEMCACHED + "$SERVICE_PORT", option),
         live -> new ClientCodec.Memcached(Server.of(live.fabric().service())));
   }
 
@@ -153,7 +153,7 @@ final class LiveContenders implements AutoCloseable {
   }
 
   private Testbed forwarding() {
-    return launch(checkout, BareServers.forwarding(text(Setup.THREE_HOSTS)));
+    return launch(checkout, BareServers.forwarding(text(checkout, Setup.THREE_HOSTS)));
   }
 
   private Testbed launch(Path by, String fabric, String... options) {
@@ -182,9 +182,9 @@ final class LiveContenders implements AutoCloseable {
   }
 
   /** Elections are slow, so that a compiler or a pause does not move the leader. */
-  private String text(Setup setup) {
+  private static String text(Path of, Setup setup) {
     return UncheckedIo.get(
-            () -> Files.readString(checkout.resolve("fabrics/" + setup.file + ".yaml")))
+            () -> Files.readString(of.resolve("fabrics/" + setup.file + ".yaml")))
         .replaceFirst("(?m)^  durability: .*\n", "")
         .replaceFirst("(?m)^paxos:$", "paxos:\n  durability: " + setup.durability)
         .replaceAll("(\\[h\\d), h\\d, h\\d", setup.hasThreeHosts() ? "$1" : "$0")

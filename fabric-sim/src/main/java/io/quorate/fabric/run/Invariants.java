@@ -48,7 +48,6 @@ final class Invariants {
 
   /**
    * @param group whose replicas are watched
-   * @param hasMachine true with state-machine delivery
    * @param ofHosts those that watch the service hosts
    * @param naming tells requests apart by their datagrams and those of their answers
    * @param chosen is told when a value is chosen
@@ -59,7 +58,6 @@ final class Invariants {
    */
   Invariants(
       PaxosGroup group,
-      boolean hasMachine,
       List<Observer> ofHosts,
       ViolationSink report,
       Function<byte[], String> naming,
@@ -80,7 +78,7 @@ final class Invariants {
                 logOrder));
     each.addAll(ofHosts);
     if (isPaxos) {
-      each.addAll(ofPaxos(group, hasMachine, chosen, excuses, changes, report));
+      each.addAll(ofPaxos(group, chosen, excuses, changes, report));
     } else {
       each.add(new CurrentReads(report));
     }
@@ -89,7 +87,6 @@ final class Invariants {
 
   private List<Observer> ofPaxos(
       PaxosGroup group,
-      boolean hasMachine,
       ChosenValues.Listener chosen,
       Function<Predicate<Fault>, Excuse> excuses,
       ConfigurationLog changes,
@@ -109,7 +106,7 @@ final class Invariants {
       Ballot initial = new Ballot(0, group.members().indexOf(group.leader()) + 1);
       each.add(new EqualCheckpoints(report));
       each.add(new DecisionsKept(report));
-      each.add(new StoredFirst(group.members().size(), initial, hasMachine, report));
+      each.add(new StoredFirst(group.members().size(), initial, report));
       each.add(new LostDisks(changes, report));
     }
     if (group.durability() == Durability.VOLATILE) {

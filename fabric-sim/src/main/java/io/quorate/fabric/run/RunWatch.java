@@ -177,8 +177,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
 
   @Override
   public void booting(SimulatedInstance at) {
-    Journal journal = at.journal();
-    if (journal != null && journal.deliversEarly()) {
+    if (at.journal() != null) {
       observer.resumed(at.node(), at.nextSlot());
     }
     if (steps != null) {

@@ -80,7 +80,6 @@ final class ServiceRun {
     this.invariants =
         new Invariants(
             serviceFabric.group(),
-            serviceFabric.service().delivery() == Service.Delivery.STATE_MACHINE,
             hosts.observers(),
             this::violated,
             context.scenario.application()::request,

@@ -19,12 +19,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In a durable group nothing leaves a node, or is delivered there, before the state behind it is on
- * disk. This covers promises, votes, claims to have delivered, and answers to commands. The disks
- * report what they hold, decoded from their bytes.
+ * In a durable group nothing leaves a node before the state behind it is on disk. This covers
+ * promises, votes and claims to have delivered. The disks report what they hold, decoded from their
+ * bytes.
  *
- * <p>A state machine may deliver and answer before it has recorded the delivery. The state behind
- * those is a quorum of stored votes, which {@link ChosenValues} requires.
+ * <p>A node may deliver and answer before it has recorded the delivery. The state behind those is a
+ * quorum of stored votes, which {@link ChosenValues} requires.
  */
 public final class StoredFirst implements Observer {
 
@@ -73,20 +73,14 @@ public final class StoredFirst implements Observer {
 
   private final ViolationSink report;
 
-  /** The slot in which a request was executed: the same at all nodes. */
-  private final SequenceTable<Long> executed = new SequenceTable<>();
-
   private final List<Disk> disks = new ArrayList<>();
   private final Ballot initial;
-  private final boolean deliversEarly;
 
   /**
    * @param members of the group
    * @param initial the ballot that all have promised from birth
-   * @param deliversEarly true for a state machine
    */
-  public StoredFirst(int members, Ballot initial, boolean deliversEarly, ViolationSink report) {
-    this.deliversEarly = deliversEarly;
+  public StoredFirst(int members, Ballot initial, ViolationSink report) {
     this.report = report;
     this.initial = initial;
     for (int node = 0; node <= members; node++) {
@@ -141,10 +135,6 @@ public final class StoredFirst implements Observer {
           }
           case Message.Trust trust -> disk.withoutDecisionsBelow(trust.chosenBelow());
           case Message.Learn learn -> disk.withoutVote(learn.slot(), learn.ballot());
-          case Message.Reply(Value result) -> {
-            Long slot = executed.of(result.session()).get(result.sequence());
-            yield slot == null ? null : disk.withoutDecisionsBelow(slot + 1);
-          }
           default -> null;
         };
     if (lack != null) {
@@ -152,21 +142,6 @@ public final class StoredFirst implements Observer {
           breach(node, "sends " + PaxosLabels.describe(message), PaxosLabels.slot(message), lack);
       Value value = PaxosLabels.value(message);
       report.violation(value == null ? breach : breach.about(value));
-    }
-  }
-
-  @Override
-  public void delivered(int node, Effect.Deliver delivery) {
-    if (deliversEarly) {
-      return;
-    }
-    Lack lack = disks.get(node).withoutDecisionsBelow(delivery.slot() + 1);
-    if (lack != null) {
-      report.violation(breach(node, "delivers slot " + delivery.slot(), delivery.slot(), lack));
-    }
-    if (delivery.outcome() == Execution.Outcome.EXECUTED) {
-      Value value = delivery.value();
-      executed.of(value.session()).putIfAbsent(value.sequence(), delivery.slot());
     }
   }
 

@@ -26,21 +26,14 @@ final class ShortcutBugs {
               .in(
                   "fabric/switchprogram/Journal",
                   "if (held.isEmpty() && barrier <= durable) {",
-                  "if ((held.isEmpty() && barrier <= durable) || (deliversEarly && !isReconfiguring && held.stream().noneMatch(each -> !overtakesDeliveries(each.effect())) && (effect instanceof Effect.Deliver || effect instanceof Effect.Answer))) {"),
+                  "if ((held.isEmpty() && barrier <= durable) || (!isReconfiguring && held.stream().noneMatch(each -> !overtakesDeliveries(each.effect())) && (effect instanceof Effect.Deliver || effect instanceof Effect.Answer))) {"),
           named(
                   "progress-overtakes-its-record",
                   "A member acknowledges deliveries that it has not stored.")
               .in(
                   "fabric/switchprogram/Journal",
                   "case Effect.Send send -> isPhase2(send.message());",
-                  "case Effect.Send send -> true;"),
-          named(
-                  "packet-overtakes-its-record",
-                  "Service hosts get a packet before its delivery is stored.")
-              .in(
-                  "fabric/switchprogram/Journal",
-                  "if (!deliversEarly || isReconfiguring",
-                  "if (isReconfiguring"));
+                  "case Effect.Send send -> true;"));
 
   private ShortcutBugs() {}
 }

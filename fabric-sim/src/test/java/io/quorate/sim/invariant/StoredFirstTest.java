@@ -18,7 +18,7 @@ class StoredFirstTest {
   private static final Value A = Value.of(7, 1, "a".getBytes(StandardCharsets.US_ASCII));
 
   private final Reports reports = new Reports();
-  private final StoredFirst observer = new StoredFirst(3, BOOT, false, reports::report);
+  private final StoredFirst observer = new StoredFirst(3, BOOT, reports::report);
 
   private void stored(StoreRecord... records) {
     observer.durable(2, List.of(records));
@@ -39,8 +39,6 @@ class StoredFirstTest {
     stored(new StoreRecord.Voted(HIGH, 0, A));
     sent(new Message.Learn(HIGH, 0));
     stored(new StoreRecord.Delivered(0, null));
-    observer.delivered(2, ObserversTest.delivery(0, A));
-    sent(new Message.Reply(A));
     sent(new Message.Ack(HIGH, 1, 0));
     sent(new Message.Trust(HIGH, 1, 0, 0));
 
@@ -104,23 +102,6 @@ class StoredFirstTest {
   void aHeartbeatThatTellsOfThem() {
     stored(new StoreRecord.Voted(BOOT, 0, A));
     sent(new Message.Trust(BOOT, 1, 0, 0));
-
-    reports.assertReported("stored first");
-  }
-
-  @Test
-  void aDeliveryThatIsNotStored() {
-    stored(new StoreRecord.Voted(HIGH, 0, A));
-    observer.delivered(2, ObserversTest.delivery(0, A));
-
-    reports.assertReported("stored first");
-  }
-
-  @Test
-  void anAnswerBeforeItsNodeHasStoredTheDelivery() {
-    observer.durable(3, List.of(new StoreRecord.Delivered(0, A)));
-    observer.delivered(3, ObserversTest.delivery(0, A));
-    sent(new Message.Reply(A));
 
     reports.assertReported("stored first");
   }

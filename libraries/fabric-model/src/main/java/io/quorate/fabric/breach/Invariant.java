@@ -289,7 +289,7 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
   public static final Invariant STORED_FIRST =
       known(
           "stored first",
-          "a member acts on a promise, vote or decision only after it is durable",
+          "a member tells of a promise, vote or decision only after it is durable",
           Evidence.WRITES);
   public static final Invariant STORED_WHAT_WAS_DELIVERED =
       known(

@@ -309,8 +309,7 @@ public final class FastPath {
   public void readJournal() {
     memory.publish(Word.CALLS, 0);
     hold();
-    // A process that uses the values must run anyway, and is quicker than a kick.
-    if (gate == LoadedProgram.SHUT || edge == null) {
+    if (readsAll()) {
       for (; entry.turnTo(taken); taken++) {
         left.add(new Left(entry.tag(), entry.frame()));
       }
@@ -323,6 +322,11 @@ public final class FastPath {
         driver.read(each.tag() < SharedMemory.TAGS ? each.tag() : -1, each.frame());
       }
     }
+  }
+
+  /** A process that uses the values must run anyway, and is quicker than a kick. */
+  private boolean readsAll() {
+    return gate == LoadedProgram.SHUT || edge == null;
   }
 
   // ---------------------------------------------------------------- the process's effects
@@ -395,10 +399,10 @@ public final class FastPath {
     var _ = program.moveGate(gate, next);
     gate = next;
     boolean hasWaited = entry.turnTo(entry.next());
-    if (opens && (hasWaited || (hosts != null && hosts.needsRun()))) {
+    if (!readsAll() && (hasWaited || (hosts != null && hosts.needsRun()))) {
       program.kick();
     }
-    return hasWaited && !opens ? 0 : isIdle || !opens ? Long.MAX_VALUE : bulkNs;
+    return hasWaited && readsAll() ? 0 : isIdle || !opens ? Long.MAX_VALUE : bulkNs;
   }
 
   /** What the program has done with the frame that is being handled. */

@@ -85,10 +85,11 @@ final class PaxosTerms {
 
   /** Writes the terms, and returns their duties. */
   int write(long nowNs) {
-    writeSessions();
-    if (use != Use.PACKETS && replica.isLeader() && routine.isCrowded()) {
+    // The program finishes each request of a burst before the next, so only deliveries show one.
+    if (use != Use.PACKETS && replica.isLeader() && (deliveredCount > 1 || routine.isCrowded())) {
       restEndNs = nowNs + REST_NS; // Batches are cheaper, since the process must run anyway.
     }
+    writeSessions();
     Routine.Terms terms = nowNs - restEndNs < 0 ? null : routine.terms();
     if (terms == null) {
       written = null;

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One sync runs at a time. Records appended meanwhile share the next sync (group commit).
  *
- * <p>With {@link #deliverEarly}, a commit waits for one sync instead of two. A chosen value stays
- * chosen whether or not this member remembers its delivery: after a crash it learns the value
- * again, and its state machine gives the same result. So deliveries, answers, ACCEPT and LEARN wait
- * for every earlier record except those of deliveries, and thus for this member's own vote, which
- * may have completed the quorum. Other messages may report how far the member has delivered, which
- * lets others discard slots, so they wait for every record. So does everything while the
+ * <p>A commit waits for one sync. A chosen value stays chosen whether or not this member remembers
+ * its delivery: after a crash it learns the value again. Its state machine then gives the same
+ * result, and its packet log drops what it has already. So deliveries, answers, ACCEPT and LEARN
+ * wait for every earlier record except those of deliveries, and thus for this member's own vote,
+ * which may have completed the quorum. Other messages may report how far the member has delivered,
+ * which lets others discard slots, so they wait for every record. So does everything while the
  * configuration changes.
  *
  * <p>A replica that restarts from a checkpoint does not repeat the deliveries before it. If
@@ -69,7 +69,6 @@ public final class Journal {
 
   private boolean full;
   private boolean syncsOnRequest;
-  private boolean deliversEarly;
 
   /** True from when a configuration is known until it is in force. */
   private boolean isReconfiguring;
@@ -92,15 +91,6 @@ public final class Journal {
     this.disk = disk;
     this.actedOn = actedOn;
     this.release = release;
-  }
-
-  /**
-   * Lets commits overtake the records of deliveries. Only for a state machine, which a restart
-   * takes back to the end of the log; service hosts cannot be taken back.
-   */
-  void deliverEarly() {
-    assert !actedOn : "service hosts would get ahead of the log";
-    deliversEarly = true;
   }
 
   void trimAfter(Consumer<Runnable> consumerIsSynced) {
@@ -126,11 +116,6 @@ public final class Journal {
         disk.trim(below);
       }
     });
-  }
-
-  /** True if a crash can lose the record of a delivery that was already reported. */
-  public boolean deliversEarly() {
-    return deliversEarly;
   }
 
   /**
@@ -165,7 +150,7 @@ public final class Journal {
     } else if (effect instanceof Effect.Reconfigured change) {
       isReconfiguring = !change.inForce();
     }
-    if (!deliversEarly || isReconfiguring || !overtakesDeliveries(effect)) {
+    if (isReconfiguring || !overtakesDeliveries(effect)) {
       barrier = end;
     }
     if (effect instanceof Effect.Store) {

@@ -87,9 +87,7 @@ public final class PaxosProcess implements MemberProgram {
   /** Creates the journal that stores the replica's records. Call before the first step. */
   public void keepOn(LogDisk disk) {
     journal = new Journal(disk, delivery != null, effect -> carryOut(effect, null, null));
-    if (delivery == null) {
-      journal.deliverEarly();
-    } else {
+    if (delivery != null) {
       journal.trimAfter(delivery::secure);
     }
   }

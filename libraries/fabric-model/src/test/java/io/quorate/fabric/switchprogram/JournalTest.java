@@ -117,17 +117,7 @@ class JournalTest {
   }
 
   @Test
-  void aDeliveryToAConsumerWaitsForItsRecord() {
-    assertThat(step(DELIVERED, DELIVERY)).isEmpty();
-    disk.done();
-
-    assertThat(released).containsExactly(DELIVERY);
-  }
-
-  @Test
   void anEarlyCommitNeedsNoSyncForTheRecordOfItsDelivery() {
-    deliverEarly();
-
     assertThat(step(DELIVERED, DELIVERY, REPLY, ACCEPT)).containsExactly(DELIVERY, REPLY, ACCEPT);
     assertThat(disk.sync).isNull();
 
@@ -138,7 +128,6 @@ class JournalTest {
 
   @Test
   void anEarlyCommitWaitsForTheMembersOwnVote() {
-    deliverEarly();
     step(vote(0));
 
     assertThat(step(DELIVERED, DELIVERY, REPLY)).isEmpty();
@@ -151,7 +140,6 @@ class JournalTest {
   @Test
   void aReportOfProgressWaitsForTheRecordsOfEarlyDeliveries() {
     Effect ack = new Effect.Send(1, new Message.Ack(BALLOT, 1, 0));
-    deliverEarly();
     step(DELIVERED, DELIVERY);
 
     assertThat(step(ack, REPLY)).isEmpty();
@@ -163,7 +151,6 @@ class JournalTest {
   @Test
   void noDeliveryIsEarlyWhileTheConfigurationChanges() {
     Configuration next = Configuration.of(List.of(1, 2, 3), Quorums.majority(3));
-    deliverEarly();
     step(new Effect.Reconfigured(next, 9, false));
 
     assertThat(step(DELIVERED, DELIVERY)).isEmpty();
@@ -171,11 +158,6 @@ class JournalTest {
     step(new Effect.Reconfigured(next, 9, true));
 
     assertThat(step(DELIVERED, DELIVERY)).containsExactly(DELIVERY);
-  }
-
-  private void deliverEarly() {
-    journal = new Journal(disk, false, released::add);
-    journal.deliverEarly();
   }
 
   @Test
