@@ -267,7 +267,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     logic.boot();
   }
 
-  private void loadFastPath() {
+  void loadFastPath() {
     SwitchInstance.Setup setup = assignment.setup();
     Fabric fabric = setup.directory().fabric();
     HostSetup hosts = setup.hosts();

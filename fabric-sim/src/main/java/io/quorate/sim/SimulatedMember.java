@@ -101,6 +101,7 @@ final class SimulatedMember implements DiskOwner {
     Recovered found = logic.recover(this::countStart);
     if (found == null) {
       instance.conditionChanged("cannot start: " + logic.damage());
+      instance.loadFastPath(); // The process still serves its hosts.
       return;
     }
     if (before != null) {

@@ -90,6 +90,23 @@ final class FastPathTest {
     assertThat(run.count(Figure.HOSTS_MISSED) + run.count(Figure.HOSTS_RESTARTED)).isZero();
   }
 
+  /** Such a member takes no part in Paxos, but its process still feeds the hosts. */
+  @ParameterizedTest
+  @ValueSource(strings = {"100ms", "100700us", "101400us", "102100us"})
+  void aMemberWithADamagedLogRepeatsNoRequestOfTheProgram(String time) {
+    RunResult run =
+        scenario("wan-three")
+            .seed(SEED)
+            .asking("clients=4,think=0")
+            .lasting("0.15s")
+            .at("1ms", "pause: h1", "for: 1ms")
+            .at(time, "log-lost: S3", "for: 20ms")
+            .run();
+
+    assertThat(run.violations()).isEmpty();
+    assertThat(run.count(Figure.KERNEL_ANSWERED)).isPositive();
+  }
+
   @Test
   void aRunWithoutFaultsSparesTheInterpreter() {
     RunResult run = scenario("wan-three-fast").seed(SEED).lasting("0.05s").run();

@@ -54,7 +54,7 @@ final class RunTest {
         .hasSameSizeAs(result.violations())
         .first()
         .asString()
-        .startsWith("VIOLATION same packets in the same order: h1 received");
+        .matches("VIOLATION (same packets in the same order|hosts follow the log): h1 received.*");
     assertThat(SimulatedReport.of(echoing, result).text()).contains("healing        not reached");
   }
 

@@ -225,10 +225,15 @@ public final class SwitchInstance {
   }
 
   public void boot() {
-    if (effects.fastPath == null) {
+    writeOffFormerProgram();
+    step(new Event.Booted());
+  }
+
+  /** No host is fed by registers that lag behind what a program has sent. */
+  private void writeOffFormerProgram() {
+    if (effects.fastPath == null && Registers.isProgramAhead(registers)) {
       FastPath.writeOff(registers, hostSide().serviceHosts());
     }
-    step(new Event.Booted());
   }
 
   /** Stops the member and drops its fast path and the effects that wait for the disk. */
@@ -390,6 +395,7 @@ public final class SwitchInstance {
 
   /** Feeds the hosts and passes on replies. The driver sees segments as inputs, like datagrams. */
   public void pump() {
+    writeOffFormerProgram();
     hostSide().pump();
     for (byte[] frame = hostSide().nextSegment(); frame != null; frame = hostSide().nextSegment()) {
       var _ = run(Programs.STREAM, new Frame(frame));
