@@ -89,16 +89,25 @@ final class SweepDirectory implements AutoCloseable {
     return plan;
   }
 
-  Journal journal() {
-    Path file = place.resolve(Journal.FILE);
+  Journal journal(String name) {
+    Path file = place.resolve(name);
     return new Journal(
         Files.exists(file)
             ? new String(UncheckedIo.get(() -> Files.readAllBytes(file)), StandardCharsets.UTF_8)
             : "");
   }
 
-  Path runDirectory(int number) {
-    return place.resolve("runs").resolve(Integer.toString(number));
+  Path runDirectory(String name) {
+    return place.resolve("runs").resolve(name);
+  }
+
+  /** The place for a live run, without what an interrupted one has left there. */
+  Path emptied(String name) {
+    Path run = runDirectory(name);
+    if (Files.exists(run)) {
+      UncheckedIo.run(() -> FileTrees.delete(run));
+    }
+    return run;
   }
 
   /** Appends all of the text or nothing. */
@@ -153,7 +162,7 @@ final class SweepDirectory implements AutoCloseable {
 
   /** For a sweep whose first run has failed. If that run has left logs, they stay. */
   void removeIfEmpty() {
-    if (!Files.exists(runDirectory(1))) {
+    if (!Files.exists(runDirectory("1"))) {
       UncheckedIo.run(() -> FileTrees.delete(place));
     }
   }

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.base.file.BadFile;
+import io.quorate.cli.sweep.CurveOptions;
 import io.quorate.cli.sweep.Driver;
 import io.quorate.cli.sweep.Experiment;
 import io.quorate.cli.sweep.Grid;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -58,6 +60,14 @@ final class SweepOptions {
           "A further curve, for your own OrderingProtocol in the simulated switches. May be"
               + " repeated.")
   private List<String> protocols = List.of();
+
+  @Option(
+      names = "--curve",
+      paramLabel = "NAME=OPTIONS",
+      description =
+          "A curve with its own options of `run`, like 'fast=--set cost.member=1us'. May be"
+              + " repeated, and replaces the default baselines.")
+  private List<String> curves = List.of();
 
   @Option(names = "--live", description = "Run on Open vSwitch, and predict each point.")
   private boolean live;
@@ -115,7 +125,8 @@ final class SweepOptions {
   private @Nullable Long intervalNs;
 
   Experiment experiment() {
-    Grid grid = grid();
+    Map<String, CurveOptions> named = new LinkedHashMap<>();
+    Grid grid = grid(named);
     Driver driver = driver();
     long usualNs = driver == Driver.SIMULATOR ? SIMULATED_NS : LIVE_NS;
     return new Experiment(
@@ -124,7 +135,8 @@ final class SweepOptions {
         driverOptions(),
         grid,
         LongStream.rangeClosed(seeds.first(), seeds.last()).boxed().toList(),
-        new Experiment.Workloads(WorkloadText.names(), this::workload),
+        named,
+        WorkloadText.of(workload),
         changes,
         faults,
         new Experiment.Times(
@@ -156,11 +168,14 @@ final class SweepOptions {
   }
 
   /**
-   * A later {@code --vary} replaces an earlier one of that name, so that scripts can be adapted.
+   * A later {@code --vary} or {@code --curve} replaces an earlier one of that name, so that scripts
+   * can be adapted. Fills in the curves that have names.
    */
-  private Grid grid() {
+  private Grid grid(Map<String, CurveOptions> named) {
     Map<String, Variable> variables = new LinkedHashMap<>();
-    variables.put(Variable.BASELINE, Variable.USUAL_BASELINES);
+    variables.put(
+        Variable.BASELINE,
+        curves.isEmpty() ? Variable.USUAL_BASELINES : new Variable(Variable.BASELINE, List.of()));
     List<String> texts = new ArrayList<>(varied);
     WorkloadText shared = WorkloadText.of(workload);
     if (varied.isEmpty() && intervalNs == null && !shared.has("clients") && !shared.has("rate")) {
@@ -171,16 +186,15 @@ final class SweepOptions {
     }
     texts.stream().map(Variable::parse).forEach(each -> variables.put(each.name(), each));
     variables.computeIfPresent(Variable.BASELINE, (_, each) -> each.plus(protocols));
-    return Grid.of(List.copyOf(variables.values()), seeds.size());
-  }
-
-  /** The point's settings take the place of the shared ones. */
-  private String workload(Grid.Point point) {
-    WorkloadText text = WorkloadText.of(workload);
-    for (String name : WorkloadText.names()) {
-      String value = point.values().get(name);
-      text = value == null ? text : text.with(name, value);
+    if (!curves.isEmpty()) {
+      Stream.concat(
+              curves.stream().map(CurveOptions::parse),
+              Objects.requireNonNull(variables.remove(Variable.BASELINE)).values().stream()
+                  .map(CurveOptions::ofBaseline))
+          .forEach(each -> named.put(each.name(), each));
+      variables.putIfAbsent(
+          Variable.CURVE, new Variable(Variable.CURVE, List.copyOf(named.keySet())));
     }
-    return (text.has("think") || text.has("rate") ? text : text.with("think", "0")).toString();
+    return Grid.of(List.copyOf(variables.values()), seeds.size());
   }
 }

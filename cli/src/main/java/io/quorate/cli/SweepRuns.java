@@ -1,11 +1,10 @@
 package io.quorate.cli;
 
-import io.quorate.base.disk.FileTrees;
-import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.file.BadFile;
 import io.quorate.cli.sweep.Csv;
 import io.quorate.cli.sweep.Driver;
 import io.quorate.cli.sweep.Experiment;
+import io.quorate.cli.sweep.Fit;
 import io.quorate.cli.sweep.Grid;
 import io.quorate.cli.sweep.Journal;
 import io.quorate.cli.sweep.PlannedRun;
@@ -13,7 +12,6 @@ import io.quorate.cli.sweep.PointCommands;
 import io.quorate.cli.sweep.Sample;
 import io.quorate.fabric.report.Line;
 import io.quorate.ovs.run.LiveRunDirectory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +22,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out those runs of a sweep that its directory lacks, and records each when it ends.
@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
  */
 final class SweepRuns {
 
-  private static final String NO_OUT = "--no-out";
+  static final String NO_OUT = "--no-out";
 
   /** A log gets about this many lines of progress from the simulator. */
   private static final int LOGGED_LINES = 10;
@@ -45,6 +45,10 @@ final class SweepRuns {
   private final SweepDirectory directory;
   private final Csv csv;
   private final StatusLine progress;
+  private final PointCommands commands;
+
+  /** Null if the simulator measures. */
+  private final @Nullable SweepFit fitting;
 
   /** The runs that measure, and then a prediction for each, unless the simulator measures. */
   private final List<PlannedRun> plan = new ArrayList<>();
@@ -61,19 +65,27 @@ final class SweepRuns {
     this.directory = directory;
     this.csv = new Csv(grid);
     this.progress = new StatusLine(console);
-    PointCommands commands = new PointCommands(experiment);
+    this.commands = new PointCommands(experiment);
+    this.fitting = driver == Driver.SIMULATOR ? null : new SweepFit(console, commands, directory);
+    this.measuring = commands.measuring().size();
+    plan();
+  }
+
+  /** Call it again when there is a fit, since the predictions have its costs. */
+  private void plan() {
+    plan.clear();
     plan.addAll(commands.measuring());
-    this.measuring = plan.size();
     for (int at = 0; at < measuring && driver != Driver.SIMULATOR; at++) {
-      Path run = directory.runDirectory(at + 1);
+      Path run = directory.runDirectory(Integer.toString(at + 1));
       plan.add(
           commands.predicting(
               plan.get(at),
               run.resolve(LiveRunDirectory.FABRIC),
-              run.resolve(LiveRunDirectory.FAULTS)));
+              run.resolve(LiveRunDirectory.FAULTS),
+              fit().delays()));
     }
     plan.replaceAll(each -> directory.plan().inputs().fromCopies(each, directory.place()));
-    Journal journal = directory.journal();
+    Journal journal = directory.journal(Journal.FILE);
     for (int at = 0; at < plan.size(); at++) {
       int index = at;
       journal
@@ -98,6 +110,10 @@ final class SweepRuns {
   /** The runs that have finished, in the order of the plan. */
   List<Sample> samples() {
     return List.copyOf(finished.values());
+  }
+
+  Fit fit() {
+    return fitting == null ? Fit.NONE : fitting.fit();
   }
 
   int missing() {
@@ -128,8 +144,12 @@ final class SweepRuns {
                 Line.counted(measuring, "run"),
                 driver.place(),
                 finished.isEmpty() ? "" : "; " + left + " left"));
-    if (driver != Driver.SIMULATOR) {
+    if (fitting != null && missing() > 0) {
+      Consumer<String> status = text -> interruption.notDuring(() -> progress.show(text));
+      fitting.begin(interruption, status);
+      interruption.notDuring(this::plan);
       missing(0, measuring).forEach(at -> runLive(at, interruption));
+      fitting.end(interruption, status);
     }
     simulate(missing(0, plan.size()), jobs, interruption);
   }
@@ -150,10 +170,7 @@ final class SweepRuns {
 
   private void runLive(int at, ShutdownWork interruption) {
     interruption.notDuring(() -> progress.show(status(at)));
-    Path place = directory.runDirectory(at + 1);
-    if (Files.exists(place)) {
-      UncheckedIo.run(() -> FileTrees.delete(place));
-    }
+    Path place = directory.emptied(Integer.toString(at + 1));
     Sample sample = new PointRun(console, plan.get(at)).execute("--out", place.toString());
     if (sample.verdict() == Sample.Verdict.ERROR && finished.isEmpty()) {
       throw new NoRun(sample.remarks());

@@ -78,7 +78,13 @@ final class SweepSession {
     hasEnded = true;
     runs.endProgress();
     Results results =
-        new Results(experiment.grid(), experiment.driver(), runs.samples(), fabric, runs.missing());
+        new Results(
+            experiment.grid(),
+            experiment.driver(),
+            runs.samples(),
+            fabric,
+            runs.missing(),
+            runs.fit());
     BadFile unwritten = runs.samples().isEmpty() ? null : write(results);
     boolean hasFiles = !runs.samples().isEmpty() && unwritten == null;
     SweepSummary summary = new SweepSummary(results, directory.place(), hasFiles, resumeCommand());
@@ -117,7 +123,7 @@ final class SweepSession {
   /** The load of the first point, as a sentence. */
   private String load() {
     Grid.Point first = experiment.grid().points().getFirst();
-    Workload workload = Workload.parse(experiment.workloads().text().apply(first));
+    Workload workload = Workload.parse(experiment.workload(first).toString());
     return workload.rate() > 0
         ? "Clients offer " + workload.rate() + " requests a second."
         : "Each client host has " + Line.counted(workload.processesPerClient(), "client") + ".";

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,15 +46,27 @@ final class ExperimentsTest {
   private static List<String> wordsOf(String name) throws IOException {
     String script = Files.readString(Invocation.ROOT.resolve("examples/experiments/" + name));
     String line = script.replaceFirst("(?s).*\n\\./quorate (.*) \"\\$@\"\n", "$1");
-    return List.of(line.split("[\\s\\\\]+"));
+    return split(line);
+  }
+
+  private static List<String> split(String line) {
+    return Pattern.compile("'([^']*)'|[^\\s\\\\]+")
+        .matcher(line)
+        .results()
+        .map(word -> word.group(word.group(1) == null ? 0 : 1))
+        .toList();
   }
 
   private static List<Double> curve(
       List<Map<String, String>> rows, String baseline, String column) {
     return rows.stream()
-        .filter(row -> baseline.equals(row.get("baseline")))
+        .filter(row -> baseline.equals(nameOf(row)))
         .map(row -> SweepTables.figure(row, column))
         .toList();
+  }
+
+  private static String nameOf(Map<String, String> row) {
+    return row.getOrDefault("curve", row.get("baseline"));
   }
 
   private static void assertNear(List<Double> figures, double... expected) {
@@ -64,27 +78,64 @@ final class ExperimentsTest {
 
   @Test
   @Tag("recorded")
-  void switchesSaveTheHostsLinksAndHaveTheSameHighestRate() throws IOException {
+  void switchesGainAsMuchAsTheyAreFasterThanHosts() throws IOException {
     List<Map<String, String>> rows = run("latency-throughput", "points.csv");
+    List<String> all =
+        List.of(
+            "Paxos in hardware switches",
+            "Paxos in software switches",
+            "Paxos on hosts",
+            "unreplicated");
 
-    List<String> all = List.of("switches", "hosts", "unreplicated");
     assertNear(
         all.stream().map(each -> curve(rows, each, "p50-ms").getFirst()).toList(),
-        0.85,
-        1.15,
+        0.73,
+        0.75,
+        0.84,
         0.53);
     assertNear(
         all.stream().map(each -> curve(rows, each, "answers-per-second").getLast()).toList(),
+        100_000,
         33_333,
         33_333,
         100_000);
     assertThat(Invocation.ROOT.resolve("README.md"))
         .content()
-        .contains("./quorate " + String.join(" ", wordsOf("latency-throughput")) + "\n")
-        .contains("0.85 ms in the switches, 1.15 ms on hosts, and 0.53 ms without replication");
+        .contains("    examples/experiments/latency-throughput\n")
+        .contains("0.75 ms, against 0.84 ms on hosts");
     Recorded.file(
         Invocation.ROOT.resolve("docs/pictures/latency-throughput.svg"),
         Files.readString(temp.resolve("latency-throughput/latency-throughput.svg")));
+  }
+
+  @Test
+  void theRatiosOfNoPaxosAreThoseOfItsPaper() throws IOException, InterruptedException {
+    ProcessBuilder script =
+        new ProcessBuilder(Invocation.ROOT.resolve("examples/experiments/nopaxos").toString());
+    script.environment().put("OUT", temp.toString());
+    Process process = script.redirectErrorStream(true).start();
+    String said = process.inputReader().readAllAsString();
+    assertThat(process.waitFor()).as(said).isZero();
+
+    double noPaxos = rates(5, "NOPaxos").getLast();
+    List<Double> ratios =
+        List.of(
+            noPaxos / rates(5, "Paxos").getLast(),
+            noPaxos / rates(5, "unreplicated").getLast(),
+            rates(7, "NOPaxos").getLast() / noPaxos,
+            rates(5, "Paxos with batches").getLast() / noPaxos);
+    List<Double> ofPaper = List.of(4.7, 0.98, 1.0, 0.81);
+    for (int at = 0; at < ratios.size(); at++) {
+      assertThat(ratios.get(at)).isCloseTo(ofPaper.get(at), withinPercentage(15));
+    }
+    assertNear(ratios, 5.0, 1.0, 0.91, 0.80); // As in the manual.
+    assertNear(rates(8, "NOPaxos"), 250_000, 250_000, 250_000, 250_000);
+    assertNear(rates(8, "Paxos").subList(1, 4), 50_000, 35_714, 27_778);
+  }
+
+  private List<Double> rates(int figure, String name) throws IOException {
+    Path table = temp.resolve("figure-" + figure).resolve("points.csv");
+    return curve(SweepTables.read(table), name, "answers-per-second");
   }
 
   @Test
@@ -137,17 +188,19 @@ final class ExperimentsTest {
   })
   void fourTimesTheClientsKeepTheRate(String name, String clients) throws IOException {
     String line =
-        String.join(" ", wordsOf(name))
+        wordsOf(name).stream()
+            .map(word -> word.contains(" ") ? "'" + word + "'" : word)
+            .collect(joining(" "))
             .replaceAll(" --vary clients=\\S+|clients=\\d+,", "")
             .replace("--duration 20s", "--duration 3s");
-    String[] words = (line + " --seeds 1 --vary clients=" + clients).split(" ");
+    List<String> words = split(line + " --seeds 1 --vary clients=" + clients);
     String varied = line.replaceFirst(".*--vary (\\S+)=.*", "$1");
 
     Map<String, List<Double>> curves =
-        run(name, List.of(words), "points.csv").stream()
+        run(name, words, "points.csv").stream()
             .collect(
                 groupingBy(
-                    row -> row.get("baseline") + " " + row.get(varied),
+                    row -> nameOf(row) + " " + row.get(varied),
                     mapping(row -> SweepTables.figure(row, "answers-per-second"), toList())));
 
     assertThat(curves)

@@ -184,7 +184,7 @@ final class LiveVerbIT {
 
   @Test
   @Tag("long")
-  void aSweepPredictsEachPointFromItsLinks() throws IOException, InterruptedException {
+  void aSweepMeasuresItsCostsAndPredictsEachPoint() throws IOException, InterruptedException {
     String[] options =
         ("examples/experiments/pod.yaml --live --set links.latency=5ms --set hosts.latency=5ms"
                 + " --vary clients=1 --seeds 1 --duration 2s --out sweep")
@@ -197,10 +197,16 @@ final class LiveVerbIT {
         SweepTables.read(root.resolve("sweep/points.csv")).stream()
             .map(row -> SweepTables.figure(row, "p50-ms"))
             .toList();
-    assertThat(p50sMs.subList(3, 6)).map(Double::intValue).containsExactly(50, 80, 40);
+    List<Double> ofLinksMs = List.of(50.0, 80.0, 40.0);
     for (int point = 0; point < 3; point++) {
-      assertThat(p50sMs.get(point)).isGreaterThan(p50sMs.get(point + 3).intValue());
+      assertThat(Math.min(p50sMs.get(point), p50sMs.get(point + 3)))
+          .isGreaterThan(ofLinksMs.get(point));
     }
+    assertThat(sweep.field("measured")).matches("cost: \\{link: \\S+, client: \\S+}");
+    assertThat(SweepTables.read(root.resolve("sweep/points.csv")).subList(0, 3))
+        .extracting(row -> row.get("fitted"))
+        .containsExactly("false", "true", "true");
+    assertThat(root.resolve("sweep/fit.jsonl")).content().hasLineCount(3);
     assertThat(root.resolve("sweep/latency.svg")).content().contains("predicted");
     assertThat(root.resolve("live/pod")).doesNotExist();
   }

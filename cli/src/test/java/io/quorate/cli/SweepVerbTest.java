@@ -108,6 +108,52 @@ final class SweepVerbTest {
   }
 
   @Test
+  void eachCurveHasItsOwnSettingsAndAVariedValueOverridesThem() throws IOException {
+    Invocation call =
+        sweep(
+            POD + " --set cost.member=0us --vary clients=1 --baseline unreplicated",
+            "--curve",
+            "slow,=--baseline hosts",
+            "--curve",
+            "as it is=",
+            "--curve",
+            "slow, =--set 'service.delivery=state machine' --set=cost.member=100us --workload kv:clients=9");
+
+    assertThat(call.exitCode()).as(call.err()).isZero();
+    assertThat(table("points.csv"))
+        .extracting(row -> row.get("curve") + " " + (int) (1_000 * figure(row, "p50-ms")))
+        .containsExactly("slow, 1120", "as it is 820", "unreplicated 530");
+    assertThat(table("points.csv").getFirst()).containsEntry("busiest", "T1");
+    assertThat(out().resolve("latency.svg")).content().contains("as it is", "Simulated");
+    assertThat(out().resolve("latency-print.svg"))
+        .content()
+        .contains("as it is")
+        .doesNotContain("Simulated");
+  }
+
+  @Test
+  void eachClientHostHasItsLatency() throws IOException {
+    Path file = temp.resolve("two.yaml");
+    Files.writeString(
+        file,
+        Files.readString(Invocation.ROOT.resolve(POD))
+            .replace("\nhosts:\n", "\nhosts:\n  - {client: far, on: E, latency: 1ms}\n"));
+
+    Invocation call = sweep(file + " --baseline switches --vary clients=1 --duration 100ms");
+
+    assertThat(call.exitCode()).as(call.err()).isZero();
+    assertThat(table("client-hosts.csv"))
+        .extracting(row -> row.get("host") + " " + Math.round(10 * figure(row, "p50-ms")))
+        .containsExactly("c1 9", "far 28");
+    assertThat(table("distribution.csv"))
+        .map(row -> Math.round(10 * figure(row, "latency-ms")))
+        .hasSize(101)
+        .isSorted()
+        .contains(9L, 28L);
+    assertThat(out().resolve("client-hosts.svg")).content().contains("far", "client host");
+  }
+
+  @Test
   void theJsonHasEachPointWithItsRanges() throws IOException {
     Invocation call = sweep(POD + " --baseline hosts --vary clients=1 --json");
 
@@ -334,6 +380,10 @@ final class SweepVerbTest {
           --live --protocol a.jar:A         | runs only in the simulator
           --set clients=4                   | write --workload kv:clients=4
           --vary paxos.members=3,1          | paxos.members=1: conflicts with
+          --curve fast                      | is not of the form NAME=OPTIONS
+          --curve a=--seed=2                | --seed is the same for all curves
+          --curve a=--set=paxos.bacth=1     | did you mean "batch"?
+          --curve a= --vary curve=b         | no curve is called "b"
           --jobs 0                          | is out of range
           -- --knobz                        | unknown option '--knobz'
           """)

@@ -69,8 +69,8 @@ public final class HostNode implements FabricNode, ClientHost {
   private @Nullable ServedPort server;
   private final HostLinks links;
 
-  /** The time that a server which is started here takes for each datagram. */
-  long serverCostNs;
+  /** What a server that is started here takes for its requests. */
+  ServerWork work;
 
   /**
    * Sees IPv4 packets before the stack checks their destination address, as a packet socket does.
@@ -95,6 +95,7 @@ public final class HostNode implements FabricNode, ClientHost {
   public HostNode(Simulator simulator, SeededRandom random, Host host, int mtuBytes) {
     this.simulator = simulator;
     this.host = host;
+    this.work = ServerWork.free(simulator);
     this.links = new HostLinks(host.attachedTo());
     this.config = new IpConfig(host.ipv4(), host.prefixLength(), host.gateway());
     this.mtuBytes = mtuBytes;
@@ -240,7 +241,7 @@ public final class HostNode implements FabricNode, ClientHost {
 
   /** As above, with a new server at each start. */
   public ServedPort serve(int port, Supplier<SimulatedServer> servers) {
-    ServedPort served = new ServedPort(simulator, this, port, serverCostNs, servers);
+    ServedPort served = new ServedPort(simulator, this, port, work, servers);
     listen(port, served);
     server = served;
     return served;

@@ -60,6 +60,9 @@ public final class Lane implements EventTarget, Medium.Arrivals {
   private boolean recordsDepartures;
   private long departedNs = -1;
 
+  /** What the node at the end takes before a frame counts as arrived. */
+  long delayNs;
+
   private long sent;
   private long delivered;
   private final long[] dropped = new long[DropReason.CODES];
@@ -175,7 +178,7 @@ public final class Lane implements EventTarget, Medium.Arrivals {
   @Override
   public void at(long arrivalNs, int alterations, byte[] frame) {
     Object payload = recordsDepartures ? new Flight(frame, simulator.nowNs()) : frame;
-    simulator.at(arrivalNs, this, carrierEpoch << ALTERATION_BITS | alterations, payload);
+    simulator.at(arrivalNs + delayNs, this, carrierEpoch << ALTERATION_BITS | alterations, payload);
   }
 
   /** A frame arrives; for the simulator. */
@@ -238,7 +241,7 @@ public final class Lane implements EventTarget, Medium.Arrivals {
   }
 
   long lastArrivalNs() {
-    return medium.lastArrivalNs();
+    return medium.lastArrivalNs() + delayNs;
   }
 
   public long sent() {

@@ -86,8 +86,7 @@ public final class ServedPort implements DatagramHandler {
   private final Simulator simulator;
   private final HostNode host;
   private final int port;
-  private final long costNs;
-  private final BusyTime busy = new BusyTime();
+  private final ServerWork work;
   private final Supplier<SimulatedServer> servers;
   private final ArrayDeque<Datagram> queue = new ArrayDeque<>();
 
@@ -129,19 +128,22 @@ public final class ServedPort implements DatagramHandler {
       Simulator simulator,
       HostNode host,
       int port,
-      long costNs,
+      ServerWork work,
       Supplier<SimulatedServer> servers) {
     this.simulator = simulator;
-    this.costNs = costNs;
+    this.work = work;
     this.host = host;
     this.port = port;
     this.servers = servers;
     this.server = servers.get();
+    if (work.processor().cost.sendNs() > 0) {
+      slowDown(0);
+    }
   }
 
   @Override
   public void received(int sourceIp, int sourcePort, byte[] payload) {
-    if (!isBound() || queue.size() == (costNs == 0 ? QUEUE_MAX : Costs.QUEUE_MESSAGES)) {
+    if (!isBound() || queue.size() == (work.isFree() ? QUEUE_MAX : Costs.QUEUE_MESSAGES)) {
       host.count(isBound() ? HostCount.SOCKET_FULL : HostCount.PORT_UNREACHABLE, 1);
       return;
     }
@@ -159,6 +161,7 @@ public final class ServedPort implements DatagramHandler {
       readySocket = 0;
       Datagram next = manner.isConnected() ? queue.removeLast() : queue.remove();
       read++;
+      work.countRequest();
       List<byte[]> answer = server.received(next.sourceIp(), next.sourcePort(), next.payload());
       if (!answer.isEmpty()) {
         reply(next, answer);
@@ -171,12 +174,12 @@ public final class ServedPort implements DatagramHandler {
 
   /** If the server has not, it begins to, and serves again afterwards. */
   private boolean hasSpentCost() {
-    if (costNs == 0 || readySocket == socket) {
+    if (work.requestNs() == 0 || readySocket == socket) {
       return true;
     }
     if (busySocket != socket) {
       busySocket = socket;
-      simulator.at(busy.spend(simulator.nowNs(), costNs), this::costSpent, socket, null);
+      simulator.at(work.processor().spend(work.requestNs()), this::costSpent, socket, null);
     }
     return false;
   }
@@ -226,6 +229,7 @@ public final class ServedPort implements DatagramHandler {
 
   private void send(Datagram next) {
     sent++;
+    work.countReply();
     manner.sent(server.count() - 1);
     host.send(port, next.sourceIp(), next.sourcePort(), next.payload());
   }
@@ -235,9 +239,13 @@ public final class ServedPort implements DatagramHandler {
     flaws = ofStates;
   }
 
-  /** From now on the server takes this long for each datagram of a reply. */
-  public void slowDown(Simulator simulator, long datagramNs) {
-    pace = action -> simulator.after(datagramNs, action);
+  /** From now on each datagram of a reply takes this much longer than the cost of sending. */
+  public void slowDown(long datagramNs) {
+    Processor processor = work.processor();
+    pace =
+        action ->
+            simulator.after(
+                processor.spend(processor.cost.sendNs()) - simulator.nowNs() + datagramNs, action);
   }
 
   /** Ends the server or, when the last such fault ends, starts an empty one. */
@@ -299,7 +307,7 @@ public final class ServedPort implements DatagramHandler {
 
   /** How long the cost of datagrams has kept the server busy without a break. */
   public long busyNs() {
-    return busy.unbrokenNs(simulator.nowNs());
+    return work.processor().unbrokenNs();
   }
 
   public boolean isBeingImaged() {

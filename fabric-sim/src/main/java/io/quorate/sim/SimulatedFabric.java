@@ -38,6 +38,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -193,9 +194,7 @@ public final class SimulatedFabric {
 
   private void connect(List<Host> newHosts, List<Link> newLinks) {
     for (Host each : newHosts) {
-      HostNode host = new HostNode(simulator, random, each, fabric.mtuBytes());
-      host.serverCostNs = each.role() == Host.Role.SERVICE ? fabric.costs().hostNs() : 0;
-      hosts.put(each.name(), host);
+      hosts.put(each.name(), new HostNode(simulator, random, each, fabric.mtuBytes()));
     }
     LinkPorts plugs = new LinkPorts(fabric);
     newLinks.forEach(link -> lay(link, plugs));
@@ -260,6 +259,10 @@ public final class SimulatedFabric {
             group.node(name),
             group.members().size(),
             group.node(group.leader()),
+            serviceFabric.hosts().stream()
+                .filter(serviceFabric::serves)
+                .map(each -> group.node(each.attachedTo()))
+                .toList(),
             frameBytesMax);
     return (host, counters, registers, delivery) ->
         new ProtocolProcess(
@@ -293,6 +296,7 @@ public final class SimulatedFabric {
     FabricNode b = node(link.b());
     Cable cable = new Cable(simulator, random, link, fabric.mtuBytes(), a, portA, b, portB);
     cables.add(cable);
+    PlacedCosts.apply(simulator, fabric, cable);
     plug(a, portA, cable);
     plug(b, portB, cable);
     cableWatchers.forEach(watcher -> watcher.accept(cable));
@@ -338,6 +342,17 @@ public final class SimulatedFabric {
         .flatMap(each -> each.instances().stream())
         .map(SimulatedInstance::fastPathCounts)
         .reduce(FastPathCounts.NONE, FastPathCounts::plus);
+  }
+
+  /** What each member and each server with a processor of its own has done, if anything. */
+  public List<NodeWork> work() {
+    return Stream.concat(
+            switches.values().stream().map(each -> each.process().processor.work(each.name())),
+            hosts.values().stream()
+                .filter(each -> !each.work.isShared())
+                .map(each -> each.work.processor().work(each.name())))
+        .filter(each -> each.received() + each.sent() > 0)
+        .toList();
   }
 
   boolean isDisturbed() {

@@ -2,6 +2,7 @@ package io.quorate.sim;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.fastpath.FastPathCounts;
 import io.quorate.fabric.fastpath.JournalEntry.Fate;
 import io.quorate.fabric.plan.Programs;
@@ -22,6 +23,7 @@ import io.quorate.paxos.Effect;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
+import io.quorate.paxos.machine.Execution;
 import io.quorate.paxos.message.Message;
 import io.quorate.spi.Traceable;
 import java.nio.ByteBuffer;
@@ -76,6 +78,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   private @Nullable ByteBuffer programMemory;
   private FastPathCounts earlierCounts = FastPathCounts.NONE;
+  private long executed;
   private int leader;
   private int round;
   private boolean leaderPending;
@@ -183,6 +186,21 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   public @Nullable Traceable protocol() {
     ProtocolProcess own = logic.protocol();
     return own == null ? null : own.protocol();
+  }
+
+  boolean hasProtocol() {
+    return logic.protocol() != null;
+  }
+
+  /** True if the service runs inside the members. */
+  boolean hasMachine() {
+    return assignment.setup().directory().fabric().service().delivery()
+        == Service.Delivery.STATE_MACHINE;
+  }
+
+  /** The requests that the member's state machine has run, in all starts. */
+  long executions() {
+    return hasMachine() ? executed + counted(Counters::readsAnswered) : 0;
   }
 
   /** Null unless the member is a durable replica. */
@@ -446,6 +464,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void delivered(Effect.Deliver delivery) {
+    executed += delivery.outcome() == Execution.Outcome.EXECUTED ? 1 : 0;
     if (!isForeign) {
       watcher.delivered(this, delivery);
     }

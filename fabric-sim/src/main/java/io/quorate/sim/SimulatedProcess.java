@@ -1,10 +1,12 @@
 package io.quorate.sim;
 
+import io.quorate.fabric.Costs;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.auth.GroupKey;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
+import io.quorate.fabric.switchcontrol.Coalescer;
 import io.quorate.fabric.switchcontrol.PaxosPort;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchcontrol.SwitchTurn;
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The process behind a simulated switch's Paxos port. It gives a {@link SwitchTurn} frames, events
  * and virtual time, and carries out the effects. A turn takes no time, and ends after each event.
- * If the fabric gives members a cost, their messages spend it in a {@link MemberQueue} first.
+ * If the fabric gives members a cost, their messages spend it in a {@link MemberInput} and a {@link
+ * MemberOutput}.
  */
 final class SimulatedProcess implements SwitchTurn.Driver {
 
@@ -34,8 +37,11 @@ final class SimulatedProcess implements SwitchTurn.Driver {
   /** In service order. */
   final List<SimulatedInstance> instances = new ArrayList<>();
 
-  /** Null if members take no time. */
-  final @Nullable MemberQueue queue;
+  final Processor processor;
+  final MemberInput input;
+
+  private final MemberOutput output;
+  private final boolean takesTime;
 
   private final Simulator simulator;
   private final SwitchNode at;
@@ -73,8 +79,11 @@ final class SimulatedProcess implements SwitchTurn.Driver {
             (frame, length) ->
                 inject(length == frame.length ? frame : Arrays.copyOf(frame, length)));
     this.turn = new SwitchTurn(fabric, port, this);
-    long costNs = fabric.costs().memberNs();
-    this.queue = costNs == 0 ? null : new MemberQueue(simulator, at, costNs, this::served);
+    long executeNs = fabric.costs().executeNs();
+    this.processor = new Processor(simulator, Costs.ofMember(fabric, at.description()));
+    this.takesTime = executeNs > 0 || !processor.cost.equals(Costs.PerMessage.FREE);
+    this.input = new MemberInput(simulator, at, processor, this::served);
+    this.output = new MemberOutput(simulator, processor, executeNs, this::instanceOf, this::left);
     for (SimulatedInstance.Assignment each : assignments) {
       instances.add(new SimulatedInstance(simulator, at, this, plane, each));
       turn.put(each.serviceIndex(), instances.getLast().logic());
@@ -86,20 +95,39 @@ final class SimulatedProcess implements SwitchTurn.Driver {
     if (program == Programs.PROXY_ARP) {
       return read(program, frame);
     }
-    SimulatedInstance instance = instances.get(classifier.serviceIndexOf(frame.bytes()));
+    SimulatedInstance instance = instanceOf(frame.bytes());
     if (!instance.inbox.admits(inPort, frame.bytes())) {
       return Verdict.STOP;
     }
-    if (queue != null && program <= Programs.ON_CONTROL) {
-      queue.add(program, frame);
-      return Verdict.STOP;
+    if (program <= Programs.ON_CONTROL) {
+      if (takesTime) {
+        input.add(program, frame);
+        return Verdict.STOP;
+      }
+      processor.received += Coalescer.messagesIn(frame.bytes());
     }
     return take(instance, program, frame);
   }
 
   private void served(Frame message, int program) {
-    var _ = take(instances.get(classifier.serviceIndexOf(message.bytes())), program, message);
+    var _ = take(instanceOf(message.bytes()), program, message);
     settle();
+  }
+
+  private void left(byte[] frame) {
+    at.enter(frame);
+    settle();
+  }
+
+  private SimulatedInstance instanceOf(byte[] frame) {
+    return instances.get(classifier.serviceIndexOf(frame));
+  }
+
+  /** The process has ended. Returns how many received messages are lost with it. */
+  int clear() {
+    processor.clear();
+    output.clear();
+    return input.clear();
   }
 
   private Verdict take(SimulatedInstance instance, int program, Frame frame) {
@@ -167,9 +195,12 @@ final class SimulatedProcess implements SwitchTurn.Driver {
       }
       repoint();
       for (byte[] frame = leaving.poll(); frame != null; frame = leaving.poll()) {
-        at.enter(frame);
-        repoint();
+        if (!output.holdsBack(frame)) {
+          at.enter(frame);
+          repoint();
+        }
       }
+      output.executed(instances);
     } while (at.isRunning() && dueNs() <= nowNs);
     for (int i = 0; i < instances.size(); i++) {
       instances.get(i).drained();

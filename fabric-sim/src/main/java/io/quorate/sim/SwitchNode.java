@@ -156,6 +156,11 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     return description;
   }
 
+  /** Only in a fabric with Paxos. */
+  SimulatedProcess process() {
+    return Objects.requireNonNull(process);
+  }
+
   /** In service order. */
   public List<SimulatedInstance> instances() {
     return Collections.unmodifiableList(instances);
@@ -274,14 +279,12 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   /** How long the cost of messages has kept the switch's members busy without a break. */
   public long busyNs() {
-    return process == null || process.queue == null
-        ? 0
-        : process.queue.busy.unbrokenNs(simulator.nowNs());
+    return process == null ? 0 : process.processor.unbrokenNs();
   }
 
   /** Messages that found the queue of the switch's members full. */
   public long messagesOverflowed() {
-    return process == null || process.queue == null ? 0 : process.queue.overflowed();
+    return process == null ? 0 : process.input.overflowed();
   }
 
   /** Messages that lacked the right authentication code. */
@@ -367,9 +370,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   private void stopMembers(Consumer<SimulatedMember> how) {
     members.forEach(how);
-    if (process != null && process.queue != null) {
-      framesLostWhileDown += process.queue.clear();
-    }
+    framesLostWhileDown += process == null ? 0 : process.clear();
   }
 
   private void restartMembers() {
@@ -468,8 +469,8 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     members.stream().filter(SimulatedMember::isStopped).forEach(SimulatedMember::restart);
     act(() -> {
       members.forEach(SimulatedMember::resume);
-      if (process != null && process.queue != null) {
-        process.queue.serve();
+      if (process != null) {
+        process.input.serve();
       }
       for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
         receive(next.port(), next.frame());

@@ -183,8 +183,7 @@ final class LiveContenders implements AutoCloseable {
 
   /** Elections are slow, so that a compiler or a pause does not move the leader. */
   private static String text(Path of, Setup setup) {
-    return UncheckedIo.get(
-            () -> Files.readString(of.resolve("fabrics/" + setup.file + ".yaml")))
+    return UncheckedIo.get(() -> Files.readString(of.resolve("fabrics/" + setup.file + ".yaml")))
         .replaceFirst("(?m)^  durability: .*\n", "")
         .replaceFirst("(?m)^paxos:$", "paxos:\n  durability: " + setup.durability)
         .replaceAll("(\\[h\\d), h\\d, h\\d", setup.hasThreeHosts() ? "$1" : "$0")

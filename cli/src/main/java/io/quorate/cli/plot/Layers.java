@@ -29,6 +29,7 @@ final class Layers {
   /** Blanks that an invisible last character keeps from being trimmed. */
   private static final String GAP = "\u00a0\u00a0\u2060";
 
+  private static final double BARS_WIDTH = 0.8;
   private static final int COVERS_MAX = 3;
   private static final String UNLISTED = "show_legend";
 
@@ -88,7 +89,7 @@ final class Layers {
                 && y.coincide(point.y().value(), other.y().value());
     return plot.curves().stream()
         .skip(index + 1)
-        .filter(each -> each.stroke() == curve.stroke())
+        .filter(each -> each.stroke() == curve.stroke() && !plot.hasBars())
         .map(Curve::points)
         .filter(others ->
             curve.isSeries()
@@ -100,12 +101,14 @@ final class Layers {
 
   List<Map<String, Object>> layers() {
     Predicate<Row> isSeries = row -> row.curve.isSeries() && row.run.length > 1;
-    Predicate<Row> hasBars = isSeries.negate();
+    Predicate<Row> hasMarkers = isSeries.negate();
     Map<String, Object> band = Map.of("geom", "ribbon", "alpha", 0.2, "size", 0.0, UNLISTED, false);
     Map<String, Object> bar = Map.of("geom", "linerange", "size", 0.45, UNLISTED, false);
     Map<String, Object> marker = Map.of("geom", "point", "stroke", 0.6);
     Map<String, Object> ring =
         Map.of("geom", "point", "shape", 1.0, "size", 7.0, "stroke", 0.5, "color", "#000000");
+    Map<String, Object> box =
+        Map.of("geom", "point", "shape", 0.0, "size", 7.0, "stroke", 0.5, "color", "#000000");
     Map<String, Object> cross =
         Map.of("geom", "point", "shape", 4.0, "size", 6.0, "stroke", 0.8, "color", "#000000");
     return Stream.of(
@@ -115,14 +118,45 @@ final class Layers {
                 "xmin xmax ymin ymax"),
             periods(Map.of("geom", "vline", "color", "#777777", "size", 0.4), "xintercept"),
             layer(band, isSeries, "x ymin ymax group fill"),
-            layer(Map.of("geom", "path"), _ -> true, "x y group color linetype width"),
-            layer(bar, hasBars.and(row -> row.point.y().hasSpread()), "x ymin ymax color"),
-            layer(bar, hasBars.and(row -> row.point.x().hasSpread()), "y xmin xmax color"),
-            layer(marker, hasBars.or(is(Mark.FINE).negate()), "x y color fill shape size"),
+            columns(Stroke.MEASURED, 0.55),
+            columns(Stroke.PREDICTED, 0.2),
+            layer(Map.of("geom", "path"), _ -> !plot.hasBars(), "x y group color linetype width"),
+            layer(bar, hasMarkers.and(row -> row.point.y().hasSpread()), "x ymin ymax color"),
+            layer(bar, hasMarkers.and(row -> row.point.x().hasSpread()), "y xmin xmax color"),
+            layer(marker, hasMarkers.or(is(Mark.FINE).negate()), "x y color fill shape size"),
+            layer(box, is(Mark.FITTED), "x y"),
             layer(ring, is(Mark.OVERLOADED), "x y"),
             layer(cross, is(Mark.FAILED), "x y"))
         .filter(each -> !each.isEmpty())
         .toList();
+  }
+
+  /** Empty unless the x axis has categories. */
+  private Map<String, Object> columns(Stroke stroke, double alpha) {
+    return layer(
+        Map.of("geom", "rect", "alpha", alpha, "size", 0.0, UNLISTED, false),
+        rows.stream().filter(row -> plot.hasBars() && row.curve.stroke() == stroke).toList(),
+        "xmin xmax ymin ymax fill",
+        aesthetic ->
+            row ->
+                switch (aesthetic) {
+                  case "xmin" -> across(row, 0);
+                  case "xmax" -> across(row, 1);
+                  case "ymin" -> y.anchor();
+                  case "ymax" -> y.place(row.point.y().value());
+                  default -> row.curve.name();
+                });
+  }
+
+  /** The place of a point or, from 0 to 1, one across its bar. A category's bars stand in a row. */
+  private double across(Row row, double part) {
+    double place = x.place(row.point.x().value());
+    if (!plot.hasBars()) {
+      return place;
+    }
+    List<Row> beside =
+        rows.stream().filter(each -> each.point.x().value() == row.point.x().value()).toList();
+    return place + BARS_WIDTH * ((beside.indexOf(row) + part) / beside.size() - 0.5);
   }
 
   private static Predicate<Row> is(Mark mark) {
@@ -186,7 +220,7 @@ final class Layers {
   private Function<Row, Object> column(String aesthetic) {
     return row ->
         switch (aesthetic) {
-          case "x" -> x.place(row.point.x().value());
+          case "x" -> across(row, 0.5);
           case "xmin" -> x.place(row.point.x().lower());
           case "xmax" -> x.place(row.point.x().upper());
           case "y" -> y.place(row.point.y().value());

@@ -36,7 +36,10 @@ final class Notes {
   private static String signs(Plot plot) {
     List<String> signs = new ArrayList<>();
     if (plot.curves().stream().anyMatch(each -> each.stroke() == Stroke.PREDICTED)) {
-      signs.add("Dashed: predicted.");
+      signs.add((plot.hasBars() ? "Pale" : "Dashed") + ": predicted.");
+    }
+    if (plot.shown().anyMatch(each -> each.mark() == Mark.FITTED)) {
+      signs.add("Boxed: used for the fit.");
     }
     if (plot.shown().anyMatch(each -> each.mark() == Mark.OVERLOADED)) {
       signs.add("Circled: overloaded.");
@@ -46,7 +49,7 @@ final class Notes {
     }
     if (plot.shown().anyMatch(each -> each.x().hasSpread() || each.y().hasSpread())) {
       boolean hasBands = plot.curves().stream().allMatch(Curve::isSeries);
-      signs.add((hasBands ? "Bands" : "Bars") + ": min to max.");
+      signs.add((hasBands ? "Bands" : plot.hasBars() ? "Lines" : "Bars") + ": min to max.");
     }
     return String.join(" ", signs);
   }

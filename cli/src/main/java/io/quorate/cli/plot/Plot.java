@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * A figure for one column of a paper: title, curves, legend and caption.
  *
  * <p>All texts are shown literally, and wrapped. A note under the caption counts the points that
- * have no place on the axes, such as those without a value.
+ * have no place on the axes, such as those without a value. Categories get bars in place of lines.
  *
  * @param title may be empty, as may the caption
  * @param y has no categories; if it is linear, it includes 0
@@ -28,9 +28,18 @@ public record Plot(
     this(title, caption, x, y, curves, List.of());
   }
 
+  /** The same plot for a paper, which has its own caption. */
+  public Plot bare() {
+    return new Plot("", "", x, y, curves, periods);
+  }
+
   /** Returns one {@code svg} element, for a file or an HTML page. Equal plots give equal text. */
   public String svg() {
     return Sheet.draw(this);
+  }
+
+  boolean hasBars() {
+    return !x.categories().isEmpty();
   }
 
   String description() {

@@ -2,17 +2,12 @@ package io.quorate.cli.sweep;
 
 import io.quorate.base.file.Units;
 import io.quorate.base.json.JsonObject;
-import io.quorate.fabric.Baseline;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The sentences under a plot that come from its runs. Each is empty, or begins with a space. */
 final class Captions {
@@ -21,13 +16,6 @@ final class Captions {
   private static final int COSTS_MAX = 4;
 
   private static final MathContext DIGITS = new MathContext(3);
-
-  /** Where a message takes time: at a member on a switch or a host, or at a server. */
-  private enum Place {
-    SWITCH,
-    HOST,
-    SERVER
-  }
 
   private Captions() {}
 
@@ -50,35 +38,35 @@ final class Captions {
 
   /** Every cost that the simulator has assumed, also if it is 0 or varies. */
   static String costs(Results results) {
-    Map<Place, TreeSet<Long>> costs = new TreeMap<>();
-    for (Sample run : results.samples()) {
-      JsonObject summary = run.summary();
-      if (summary.has("cost-ns")) {
-        Baseline baseline = Baseline.named(summary.text("baseline"));
-        long serverNs = summary.object("cost-ns").number("host");
-        boolean hasServers = serverNs > 0 || summary.number("host-packets") > 0;
-        if (hasServers) {
-          costs.computeIfAbsent(Place.SERVER, _ -> new TreeSet<>()).add(serverNs);
-        }
-        // The member before a lone server only stands for a wire.
-        if (baseline.isReplicated() || !hasServers) {
-          costs
-              .computeIfAbsent(
-                  baseline.isOnHosts() ? Place.HOST : Place.SWITCH, _ -> new TreeSet<>())
-              .add(summary.object("cost-ns").number("member"));
-        }
+    List<JsonObject> runs =
+        results.samples().stream().map(Sample::summary).filter(e -> e.has("cost-ns")).toList();
+    List<String> parts = new ArrayList<>();
+    for (String place : List.of("member", "host")) {
+      List<JsonObject> paying =
+          runs.stream().filter(each -> each.texts("cost-places").contains(place)).toList();
+      if (!paying.isEmpty()) {
+        parts.add(
+            "%s, receive %s, send %s"
+                .formatted(
+                    place.equals("host") ? "on a host" : "in a switch",
+                    times(paying, place),
+                    times(paying, place + "-send")));
       }
     }
-    List<String> parts = new ArrayList<>();
-    costs.forEach((place, timesNs) ->
-        parts.add(times(timesNs) + " at a " + place.name().toLowerCase(Locale.ROOT)));
-    return parts.isEmpty()
-        ? ""
-        : " A simulated message takes " + String.join(", and ", parts) + ".";
+    Stream.of("execute", "hop", "link", "client")
+        .forEach(each -> parts.add(each + " " + times(runs, each)));
+    String kind = results.fit.delays() == null ? "Simulated" : "Fitted";
+    return runs.isEmpty() ? "" : " %s costs: %s.".formatted(kind, String.join("; ", parts));
   }
 
-  private static String times(SortedSet<Long> timesNs) {
-    List<String> texts = timesNs.stream().map(ns -> ns == 0 ? "no time" : Units.time(ns)).toList();
+  private static String times(List<JsonObject> runs, String cost) {
+    List<String> texts =
+        runs.stream()
+            .map(each -> each.object("cost-ns").number(cost))
+            .distinct()
+            .sorted()
+            .map(ns -> ns == 0 ? "0" : Units.time(ns))
+            .toList();
     return texts.size() > COSTS_MAX
         ? "from " + texts.getFirst() + " to " + texts.getLast()
         : String.join(" or ", texts);

@@ -16,6 +16,10 @@ public final class Csv {
   public static final String POINTS = "points.csv";
   public static final String OVER_TIME = "over-time.csv";
 
+  static final String DISTRIBUTION = "distribution.csv";
+  static final String CLIENT_HOSTS = "client-hosts.csv";
+
+  private static final List<String> OF_HOST = List.of("p50", "p99", "mean");
   private static final MathContext DIGITS = new MathContext(10);
 
   private final Grid grid;
@@ -30,7 +34,7 @@ public final class Csv {
   public String runsHeader() {
     List<String> cells = header("seed", "verdict", "overloaded");
     Stream.of(Metric.values()).forEach(each -> cells.add(each.column));
-    cells.addAll(List.of("reason", "command"));
+    cells.addAll(List.of("busiest", "reason", "command"));
     return line(cells);
   }
 
@@ -41,7 +45,7 @@ public final class Csv {
     for (Metric metric : Metric.values()) {
       cells.add(run.figure(metric).stream().mapToObj(Csv::number).findFirst().orElse(""));
     }
-    cells.addAll(List.of(text(run.reason()), text(run.command())));
+    cells.addAll(List.of(text(run.busiest()), text(run.reason()), text(run.command())));
     return line(cells);
   }
 
@@ -49,7 +53,7 @@ public final class Csv {
   String points(Results results) {
     List<String> header = header("runs", "verdict", "overloaded");
     Stream.of(Metric.values()).forEach(each -> header.addAll(rangeHeader(each.column)));
-    header.addAll(List.of("reason", "command"));
+    header.addAll(List.of("busiest", "fitted", "reason", "command"));
     StringBuilder table = new StringBuilder(line(header));
     for (PointResult point : results.points()) {
       List<String> cells = cells(point.point(), point.driver());
@@ -58,6 +62,8 @@ public final class Csv {
       for (Metric metric : Metric.values()) {
         cells.addAll(point.range(metric).map(Csv::cells).orElse(List.of("", "", "")));
       }
+      cells.addAll(
+          List.of(text(point.worst().busiest()), Boolean.toString(results.isFitted(point))));
       cells.addAll(List.of(text(point.worst().reason()), text(point.worst().command())));
       table.append(line(cells));
     }
@@ -76,6 +82,39 @@ public final class Csv {
         cells.add(number(at * point.intervalNs() / 1e9));
         cells.add(number((at + 1) * point.intervalNs() / 1e9));
         cells.addAll(cells(rates.get(at)));
+        table.append(line(cells));
+      }
+    }
+    return table.toString();
+  }
+
+  /** A row for each point and whole percentile. */
+  String distribution(Results results) {
+    List<String> header = header("percentile");
+    header.addAll(rangeHeader("latency-ms"));
+    StringBuilder table = new StringBuilder(line(header));
+    for (PointResult point : results.points()) {
+      List<Range> latencies = point.percentilesMs();
+      for (int percent = 0; percent < latencies.size(); percent++) {
+        List<String> cells = cells(point.point(), point.driver());
+        cells.add(Integer.toString(percent));
+        cells.addAll(cells(latencies.get(percent)));
+        table.append(line(cells));
+      }
+    }
+    return table.toString();
+  }
+
+  /** A row for each point and client host. */
+  String clientHosts(Results results) {
+    List<String> header = header("host");
+    OF_HOST.forEach(each -> header.addAll(rangeHeader(each + "-ms")));
+    StringBuilder table = new StringBuilder(line(header));
+    for (PointResult point : results.points()) {
+      for (String host : point.hosts()) {
+        List<String> cells = cells(point.point(), point.driver());
+        cells.add(text(host));
+        OF_HOST.forEach(each -> cells.addAll(cells(point.latencyMs(host, each).orElseThrow())));
         table.append(line(cells));
       }
     }

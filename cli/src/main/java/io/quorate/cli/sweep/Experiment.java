@@ -1,8 +1,9 @@
 package io.quorate.cli.sweep;
 
 import io.quorate.base.file.Units;
+import io.quorate.fabric.app.WorkloadText;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fabric the file; null in Mininet
  * @param driverOptions go to each measuring run
+ * @param curves by name; empty unless the sweep has {@code --curve}
+ * @param workload that all points share
  * @param changes {@code KEY=VALUE} for the fabric file of all points
  * @param faults the fault file of all points, if there is one
  */
@@ -19,21 +22,29 @@ public record Experiment(
     List<String> driverOptions,
     Grid grid,
     List<Long> seeds,
-    Workloads workloads,
+    Map<String, CurveOptions> curves,
+    WorkloadText workload,
     List<String> changes,
     @Nullable String faults,
     Times times) {
 
-  /**
-   * What a sweep must know about workloads.
-   *
-   * @param settings the names of all settings
-   * @param text of a point's workload
-   */
-  public record Workloads(List<String> settings, Function<Grid.Point, String> text) {}
-
   /** The times of each run. Null stands for the run's own default. */
   public record Times(long durationNs, @Nullable Long warmUpNs, @Nullable Long intervalNs) {}
+
+  CurveOptions curve(Grid.Point point) {
+    return curves.getOrDefault(point.values().getOrDefault(Variable.CURVE, ""), CurveOptions.NONE);
+  }
+
+  /** A point's settings take the place of its curve's, and those of the shared ones. */
+  public WorkloadText workload(Grid.Point point) {
+    String own = curve(point).workload();
+    WorkloadText text = own == null ? workload : workload.with(WorkloadText.of(own));
+    for (String name : WorkloadText.names()) {
+      String value = point.values().get(name);
+      text = value == null ? text : text.with(name, value);
+    }
+    return text.has("think") || text.has("rate") ? text : text.with("think", "0");
+  }
 
   /**
    * The heading of the sweep's page.
@@ -44,7 +55,9 @@ public record Experiment(
     String title =
         (driver == Driver.MININET ? "A sweep" : "A sweep of " + fabricName) + " " + driver.place();
     boolean isVaried =
-        grid.variables().stream().anyMatch(each -> each.name().matches("clients|rate"));
+        grid.variables().stream().anyMatch(each -> each.name().matches("clients|rate"))
+            || curves.values().stream()
+                .anyMatch(each -> String.valueOf(each.workload()).matches(".*(clients|rate)=.*"));
     return new SweepFiles.Heading(
         title, title + ". " + method() + (isVaried ? "" : " " + load), command);
   }

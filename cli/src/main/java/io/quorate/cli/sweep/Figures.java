@@ -17,6 +17,7 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Chooses the plots of a sweep. */
 final class Figures {
@@ -26,6 +27,9 @@ final class Figures {
 
   /** Latencies that differ by more get a logarithmic axis. */
   private static final double LINEAR_SPAN_MAX = 30;
+
+  /** More client hosts are only in the table. */
+  private static final int HOSTS_MAX = 12;
 
   private static final Axis THROUGHPUT = linear("throughput (answers/s)");
 
@@ -50,9 +54,12 @@ final class Figures {
       figures.againstThroughput("latency-throughput", "Median", Metric.P50);
       figures.againstThroughput("p99-throughput", "p99", Metric.P99);
     }
-    figures.againstX("throughput", "Throughput", Metric.THROUGHPUT, THROUGHPUT);
-    figures.againstX("latency", "Median latency", Metric.P50, figures.latency("Median"));
-    figures.againstX("p99", "p99 latency", Metric.P99, figures.latency("p99"));
+    figures.againstX(
+        "throughput", "Throughput", THROUGHPUT, point -> point.range(Metric.THROUGHPUT));
+    figures.latencyAgainstX("latency", "Median", Metric.P50);
+    figures.latencyAgainstX("p99", "p99", Metric.P99);
+    figures.distribution();
+    figures.clientHosts();
     return figures.plots;
   }
 
@@ -94,20 +101,107 @@ final class Figures {
   }
 
   private String nameOverTime(PointResult point) {
-    return results.grid.label(point.point()) + (mark(point) == Mark.FAILED ? " (failed)" : "");
+    return nameWithVerdict(placed(results.grid.label(point.point()), point), point);
+  }
+
+  /** For a curve without markers. */
+  private String nameWithVerdict(String name, PointResult point) {
+    return name + (mark(point) == Mark.FAILED ? " (failed)" : "");
+  }
+
+  /** The baseline {@code switches} runs the file as it is, whose members may be hosts. */
+  private static String placed(String name, PointResult point) {
+    boolean hasHosts =
+        point.samples().stream()
+            .map(Sample::summary)
+            .anyMatch(each -> each.has("member-hosts") && !each.texts("member-hosts").isEmpty());
+    return hasHosts && point.point().values().containsKey(Variable.BASELINE)
+        ? name.replace(Variable.IN_SWITCHES, "")
+        : name;
   }
 
   private void againstThroughput(String file, String name, Metric metric) {
+    LatencyUnit unit = unit(metric);
     add(
         file,
         name + " latency against throughput",
         THROUGHPUT,
-        latency(name),
+        unit.axis(name, isWide()),
         point -> point.range(Metric.THROUGHPUT),
-        metric);
+        point -> point.range(metric).map(unit::of));
   }
 
-  private void againstX(String file, String name, Metric metric, Axis y) {
+  private void latencyAgainstX(String file, String name, Metric metric) {
+    LatencyUnit unit = unit(metric);
+    againstX(
+        file,
+        name + " latency",
+        unit.axis(name, isWide()),
+        point -> point.range(metric).map(unit::of));
+  }
+
+  private LatencyUnit unit(Metric metric) {
+    return LatencyUnit.of(results.points().stream().flatMap(each -> each.range(metric).stream()));
+  }
+
+  /** The points at the last value of the x axis, each of which becomes a curve. */
+  private List<PointResult> lastPoints() {
+    return results.points().stream()
+        .filter(each -> x.isBaseline() || Grid.index(x, each.point()) == x.values().size() - 1)
+        .toList();
+  }
+
+  private String atLastPoints(String title) {
+    return x.isBaseline() ? title : title + ", " + x.label(x.values().getLast());
+  }
+
+  private void distribution() {
+    List<Range> all = lastPoints().stream().flatMap(e -> e.percentilesMs().stream()).toList();
+    LatencyUnit unit = LatencyUnit.of(all.stream());
+    List<Curve> curves = new ArrayList<>();
+    for (PointResult point : lastPoints()) {
+      List<Point> line = new ArrayList<>();
+      for (Range each : point.percentilesMs()) {
+        line.add(new Point(Range.of(unit.of(each).value()), Range.of(line.size()), Mark.FINE));
+      }
+      curves.add(new Curve(nameWithVerdict(name(point), point), stroke(point), line));
+    }
+    if (!all.isEmpty()) {
+      Axis across = unit.axis("", isWide(all.stream()));
+      Axis up = linear("share of the requests (%)");
+      String title = atLastPoints("Distribution of latency");
+      add("distribution", curves, some -> new Plot(title, fullCaption(), across, up, some));
+    }
+  }
+
+  private void clientHosts() {
+    List<String> hosts = lastPoints().stream().flatMap(e -> e.hosts().stream()).distinct().toList();
+    if (hosts.size() < 2 || hosts.size() > HOSTS_MAX) {
+      return;
+    }
+    LatencyUnit unit =
+        LatencyUnit.of(
+            lastPoints().stream()
+                .flatMap(point -> hosts.stream().flatMap(e -> point.latencyMs(e, "p50").stream())));
+    List<Curve> curves = new ArrayList<>();
+    for (PointResult point : lastPoints()) {
+      List<Point> bars = new ArrayList<>();
+      for (String host : hosts) {
+        Optional<Range> place = Optional.of(Range.of(bars.size()));
+        bars.add(drawn(point, place, point.latencyMs(host, "p50").map(unit::of)));
+      }
+      curves.add(new Curve(name(point), stroke(point), bars));
+    }
+    Axis across = new Axis("client host", Scale.LINEAR, hosts);
+    String title = atLastPoints("Median latency of each client host");
+    add(
+        "client-hosts",
+        curves,
+        some -> new Plot(title, fullCaption(), across, unit.axis("Median", false), some));
+  }
+
+  private void againstX(
+      String file, String name, Axis y, Function<PointResult, Optional<Range>> yOf) {
     Axis axis =
         quantities
             .map(each ->
@@ -116,7 +210,7 @@ final class Figures {
                     each.spanMagnitudes() ? Scale.LOG : Scale.LINEAR,
                     List.of()))
             .orElseGet(() -> new Axis(x.title(), Scale.LINEAR, categories()));
-    add(file, name, axis, y, point -> Optional.of(Range.of(position(point))), metric);
+    add(file, name, axis, y, point -> Optional.of(Range.of(position(point))), yOf);
   }
 
   private List<String> categories() {
@@ -128,18 +222,15 @@ final class Figures {
     return quantities.map(each -> each.numbers().get(index)).orElse((double) index);
   }
 
-  private Axis latency(String name) {
-    boolean isWide = quantities.isPresent() && (isWide(Metric.P50) || isWide(Metric.P99));
-    String title = (name.equals("Median") ? "median" : name) + " latency (ms)";
-    return new Axis(title, isWide ? Scale.LOG : Scale.LINEAR, List.of());
+  private boolean isWide() {
+    return quantities.isPresent()
+        && Stream.of(Metric.P50, Metric.P99)
+            .anyMatch(metric ->
+                isWide(results.points().stream().flatMap(each -> each.range(metric).stream())));
   }
 
-  private boolean isWide(Metric metric) {
-    var seen =
-        results.points().stream()
-            .flatMap(each -> each.range(metric).stream())
-            .mapToDouble(Range::value)
-            .summaryStatistics();
+  private static boolean isWide(Stream<Range> latencies) {
+    var seen = latencies.mapToDouble(Range::value).summaryStatistics();
     return seen.getMin() > 0 && seen.getMax() > LINEAR_SPAN_MAX * seen.getMin();
   }
 
@@ -149,7 +240,7 @@ final class Figures {
       Axis across,
       Axis up,
       Function<PointResult, Optional<Range>> xOf,
-      Metric metric) {
+      Function<PointResult, Optional<Range>> yOf) {
     SequencedMap<List<Object>, List<PointResult>> groups = new LinkedHashMap<>();
     for (PointResult each : results.points()) {
       groups.computeIfAbsent(List.of(name(each), each.driver()), _ -> new ArrayList<>()).add(each);
@@ -159,16 +250,19 @@ final class Figures {
       List<Point> line =
           group.stream()
               .sorted(Comparator.comparingDouble(this::position))
-              .map(each -> drawn(each, xOf.apply(each), each.range(metric)))
+              .map(each -> drawn(each, xOf.apply(each), yOf.apply(each)))
               .toList();
       curves.add(new Curve(name(group.getFirst()), stroke(group.getFirst()), line));
     }
-    String text = caption + Captions.warmUp(results) + Captions.costs(results);
-    add(file, curves, some -> new Plot(title, text, across, up, some));
+    add(file, curves, some -> new Plot(title, fullCaption(), across, up, some));
+  }
+
+  private String fullCaption() {
+    return caption + Captions.warmUp(results) + Captions.costs(results);
   }
 
   /** The plot says how many points lack a figure. */
-  private static Point drawn(PointResult point, Optional<Range> x, Optional<Range> y) {
+  private Point drawn(PointResult point, Optional<Range> x, Optional<Range> y) {
     return new Point(x.orElse(Range.of(Double.NaN)), y.orElse(Range.of(Double.NaN)), mark(point));
   }
 
@@ -183,18 +277,22 @@ final class Figures {
   }
 
   private String name(PointResult point) {
-    return x.isBaseline() ? results.grid.label(point.point()) : results.grid.curve(point.point());
+    Grid grid = results.grid;
+    return placed(x.isBaseline() ? grid.label(point.point()) : grid.curve(point.point()), point);
   }
 
   private Stroke stroke(PointResult point) {
     return point.driver() == results.driver ? Stroke.MEASURED : Stroke.PREDICTED;
   }
 
-  private static Mark mark(PointResult point) {
+  private Mark mark(PointResult point) {
     if (point.worst().verdict() != Sample.Verdict.FINE) {
       return Mark.FAILED;
     }
-    return point.isOverloaded() ? Mark.OVERLOADED : Mark.FINE;
+    if (point.isOverloaded()) {
+      return Mark.OVERLOADED;
+    }
+    return point.driver() == results.driver && results.isFitted(point) ? Mark.FITTED : Mark.FINE;
   }
 
   private static Axis linear(String title) {

@@ -20,7 +20,9 @@ enum Metric {
   REFUSED("requests-refused", 1, "measured", "refused"),
   RETRIES("retries", 1, "retries"),
   REPEATED("messages-repeated", 1, "messages-repeated"),
-  FRAMES_LOST("frames-lost", 1, "frames-lost");
+  FRAMES_LOST("frames-lost", 1, "frames-lost"),
+  MESSAGES("messages-per-request", 1, "messages-per-request"),
+  BUSY("busy-percent", 0.01, "busiest", "busy-share");
 
   /** Its name in CSV files, with its unit. */
   final String column;

@@ -20,7 +20,8 @@ final class Notes {
   private Notes() {}
 
   static List<String> of(Results results) {
-    List<String> notes = new ArrayList<>(mixedClients(results.fabric));
+    List<String> notes = new ArrayList<>(results.fit.notes());
+    notes.addAll(mixedClients(results.fabric));
     for (Function<Sample, List<String>> topic :
         List.<Function<Sample, List<String>>>of(
             Notes::assumptions,
@@ -73,8 +74,8 @@ final class Notes {
     JsonObject summary = run.summary();
     List<String> notes = new ArrayList<>();
     if (summary.has("cost-ns")
-        && summary.object("cost-ns").number("member") == 0
-        && summary.object("cost-ns").number("host") == 0) {
+        && Stream.of("member", "member-send", "host", "host-send", "execute")
+            .allMatch(each -> summary.object("cost-ns").number(each) == 0)) {
       notes.add("processing takes no time, so it does not limit the rate; see the key cost");
     }
     if (summary.has("default-host-links") && !summary.texts("default-host-links").isEmpty()) {

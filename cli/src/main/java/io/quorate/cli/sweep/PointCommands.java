@@ -4,13 +4,17 @@ import io.quorate.base.file.BadFile;
 import io.quorate.base.file.Entry;
 import io.quorate.base.file.Nearest;
 import io.quorate.base.file.Units;
+import io.quorate.fabric.Baseline;
 import io.quorate.fabric.FabricSetting;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.app.WorkloadText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a point of a sweep into a command line. The sweep runs the very line that it prints. */
@@ -18,6 +22,8 @@ public final class PointCommands {
 
   private static final String PROTOCOL = "--protocol";
   private static final String FAULTS = "faults";
+  private static final String FIT = "fit";
+  private static final List<String> SYSTEMS = List.of(Variable.BASELINE, Variable.CURVE);
 
   /** The keys that users are likely to name by their last word. */
   private static final List<String> USUAL_KEYS =
@@ -42,7 +48,7 @@ public final class PointCommands {
     this.experiment = experiment;
     this.driver = experiment.driver();
     for (String each : experiment.changes()) {
-      if (experiment.workloads().settings().contains(FabricSetting.parse(each).key())) {
+      if (WorkloadText.names().contains(FabricSetting.parse(each).key())) {
         throw BadFile.whole(
             "--set " + each, "is a setting of the workload", "write --workload kv:" + each);
       }
@@ -52,7 +58,11 @@ public final class PointCommands {
 
   private void requireKnown(Variable variable) {
     String name = variable.name();
-    List<String> known = new ArrayList<>(experiment.workloads().settings());
+    if (name.equals(Variable.CURVE)) {
+      variable.values().forEach(this::requireCurve);
+      return;
+    }
+    List<String> known = new ArrayList<>(WorkloadText.names());
     known.addAll(List.of(Variable.BASELINE, FAULTS));
     if (known.contains(name) || isFabricKey(name)) {
       return;
@@ -66,6 +76,13 @@ public final class PointCommands {
         Nearest.of(name, byWord.keySet())
             .map(near -> "did you mean \"" + byWord.get(near) + "\"?")
             .orElse("see docs/test/experiments.md"));
+  }
+
+  private void requireCurve(String name) {
+    if (!experiment.curves().containsKey(name)) {
+      throw BadFile.whole(
+          "--vary", "no curve is called " + Entry.quoted(name), "define it with --curve");
+    }
   }
 
   private static boolean isFabricKey(String name) {
@@ -91,6 +108,7 @@ public final class PointCommands {
     words.addAll(setUp(point));
     words.addAll(load(point, seed));
     words.addAll(experiment.driverOptions());
+    words.addAll(experiment.curve(point).others());
     if (driver == Driver.LIVE
         && comparesFabrics()
         && words.stream().noneMatch(each -> each.startsWith("--links"))) {
@@ -99,24 +117,68 @@ public final class PointCommands {
     return new PlannedRun(point, driver, seed, words);
   }
 
+  /**
+   * The runs from which a {@link Fit} is made: one client without faults, first unreplicated and
+   * then with Paxos on hosts. The third repeats the first.
+   */
+  public List<PlannedRun> fitting() {
+    List<PlannedRun> runs = new ArrayList<>();
+    for (Baseline each : List.of(Baseline.UNREPLICATED, Baseline.HOSTS, Baseline.UNREPLICATED)) {
+      SequencedMap<String, String> values = new LinkedHashMap<>();
+      values.put(FIT, Integer.toString(runs.size() + 1));
+      values.putAll(experiment.grid().points().getFirst().values());
+      values.keySet().removeAll(List.of(Variable.CURVE, FAULTS));
+      values.put(Variable.BASELINE, each.word());
+      values.put("clients", "1");
+      Grid.Point point = new Grid.Point(values);
+      runs.add(measuring(point, experiment.seeds().getFirst()));
+    }
+    return runs;
+  }
+
+  /** The points that are the same experiment as a run of {@link #fitting}. */
+  public List<Grid.Point> fitted() {
+    List<Object> used = fitting().stream().map(each -> essence(each.point())).toList();
+    return experiment.grid().points().stream()
+        .filter(each -> used.contains(essence(each)))
+        .toList();
+  }
+
+  private Object essence(Grid.Point point) {
+    return List.of(setUp(point), experiment.curve(point).others(), Workload.parse(workload(point)));
+  }
+
+  private String workload(Grid.Point point) {
+    WorkloadText text = experiment.workload(point);
+    return (isFit(point) ? text.without("rate").with("think", "0") : text).toString();
+  }
+
+  private static boolean isFit(Grid.Point point) {
+    return point.values().containsKey(FIT);
+  }
+
   private boolean comparesFabrics() {
     Map<String, String> first = experiment.grid().points().getFirst().values();
     return experiment.grid().points().stream()
         .flatMap(point -> point.values().entrySet().stream())
-        .filter(each -> each.getKey().equals(Variable.BASELINE) || isFabricKey(each.getKey()))
+        .filter(each -> SYSTEMS.contains(each.getKey()) || isFabricKey(each.getKey()))
         .anyMatch(each -> !each.getValue().equals(first.get(each.getKey())));
   }
 
   /**
    * The simulated run that predicts a run on a real network. Mininet has no fabric file, so there
    * the prediction reads the two files that the run has saved.
+   *
+   * @param costs take the place of the file's; null to keep those
    */
-  public PlannedRun predicting(PlannedRun run, Path savedFabric, Path savedFaults) {
+  public PlannedRun predicting(
+      PlannedRun run, Path savedFabric, Path savedFaults, Fit.@Nullable Delays costs) {
     List<String> words = new ArrayList<>(List.of("run"));
+    words.add(driver == Driver.MININET ? savedFabric.toString() : fabric());
+    add(words, "--set", costs == null ? null : "cost=" + costs.yaml());
     if (driver == Driver.MININET) {
-      words.addAll(List.of(savedFabric.toString(), "--faults", savedFaults.toString()));
+      add(words, "--faults", savedFaults.toString());
     } else {
-      words.add(fabric());
       words.addAll(setUp(run.point()));
     }
     words.addAll(load(run.point(), run.seed()));
@@ -129,24 +191,28 @@ public final class PointCommands {
 
   private List<String> setUp(Grid.Point point) {
     List<String> words = new ArrayList<>();
-    String baseline = point.values().getOrDefault(Variable.BASELINE, "");
-    boolean isProtocol = baseline.contains(":");
-    if (isProtocol && driver != Driver.SIMULATOR) {
+    String baseline = point.values().get(Variable.BASELINE);
+    CurveOptions curve = experiment.curve(point);
+    if (baseline != null) {
+      add(words, baseline.contains(":") ? PROTOCOL : "--baseline", baseline);
+    }
+    experiment.changes().forEach(each -> add(words, "--set", each));
+    words.addAll(curve.setUp());
+    if (words.contains(PROTOCOL) && driver != Driver.SIMULATOR) {
       throw BadFile.whole(PROTOCOL, "runs only in the simulator", "leave out --" + driver.word());
     }
-    add(words, isProtocol ? PROTOCOL : "--baseline", baseline);
-    experiment.changes().forEach(each -> add(words, "--set", each));
     point.values().entrySet().stream()
         .filter(each -> isFabricKey(each.getKey()))
         .forEach(each -> add(words, "--set", each.toString()));
-    add(words, "--faults", point.values().getOrDefault(FAULTS, experiment.faults()));
+    String faults = curve.faults() == null ? experiment.faults() : curve.faults();
+    add(words, "--faults", isFit(point) ? null : point.values().getOrDefault(FAULTS, faults));
     return words;
   }
 
   private List<String> load(Grid.Point point, long seed) {
     Experiment.Times times = experiment.times();
     List<String> words = new ArrayList<>();
-    add(words, "--workload", experiment.workloads().text().apply(point));
+    add(words, "--workload", workload(point));
     add(words, "--duration", time(times.durationNs()));
     add(words, "--warm-up", time(times.warmUpNs()));
     add(words, "--interval", time(times.intervalNs()));

@@ -46,7 +46,23 @@ record PointResult(List<Sample> samples) {
 
   /** Answers a second in each interval, over the runs that reached the interval. */
   List<Range> overTime() {
-    List<List<Double>> runs = samples.stream().map(Sample::overTime).toList();
+    return ranges(samples.stream().map(Sample::overTime).toList());
+  }
+
+  /** The latencies at 0 to 100 per cent; empty if no run has any. */
+  List<Range> percentilesMs() {
+    return ranges(samples.stream().map(Sample::percentilesMs).toList());
+  }
+
+  List<String> hosts() {
+    return samples.stream().flatMap(each -> each.hosts().stream()).distinct().toList();
+  }
+
+  Optional<Range> latencyMs(String host, String figure) {
+    return Range.of(samples.stream().flatMapToDouble(each -> each.latencyMs(host, figure)));
+  }
+
+  private static List<Range> ranges(List<List<Double>> runs) {
     return IntStream.range(0, runs.stream().mapToInt(List::size).max().orElseThrow())
         .mapToObj(at ->
             Range.of(runs.stream().filter(run -> at < run.size()).mapToDouble(run -> run.get(at))))

@@ -25,11 +25,18 @@ final class PointsTable {
     if (results.hasPredictions()) {
       heading.addAll(List.of("predicted p50", "off by"));
     }
+    if (hasCosts(results)) {
+      heading.addAll(List.of("messages", "busiest"));
+    }
     unserved(results).forEach(each -> heading.add(each.name().toLowerCase(Locale.ROOT)));
     heading.addAll(List.of("frames lost", "verdict"));
     List<List<String>> rows = new ArrayList<>(List.of(heading));
     results.measured().forEach(each -> rows.add(row(results, each)));
     return rows;
+  }
+
+  private static boolean hasCosts(Results results) {
+    return results.measured().stream().anyMatch(each -> each.total(Metric.BUSY) > 0);
   }
 
   /** Percentiles hide a fail-over, since few requests meet it. */
@@ -51,8 +58,13 @@ final class PointsTable {
       row.add(
           results.predictionError(point).stream()
               .mapToObj(each -> String.format(Locale.ROOT, "%+.0f%%", each))
+              .map(each -> results.isFitted(point) ? "fitted, " + each : each)
               .findFirst()
               .orElse(NONE));
+    }
+    if (hasCosts(results)) {
+      row.add(median("%.1f", point.range(Metric.MESSAGES)));
+      row.add((point.worst().busiest() + " " + median("%.0f%%", point.range(Metric.BUSY))).strip());
     }
     unserved(results).forEach(each -> row.add(share(point, each)));
     row.add(median("%,.0f", point.range(Metric.FRAMES_LOST)));

@@ -24,12 +24,20 @@ public final class Results {
   /** The number of runs that have not finished. */
   final int missing;
 
+  final Fit fit;
+
   Results(Grid grid, Driver driver, List<Sample> samples) {
-    this(grid, driver, samples, null, 0);
+    this(grid, driver, samples, null, 0, Fit.NONE);
   }
 
   public Results(
-      Grid grid, Driver driver, List<Sample> samples, @Nullable Fabric fabric, int missing) {
+      Grid grid,
+      Driver driver,
+      List<Sample> samples,
+      @Nullable Fabric fabric,
+      int missing,
+      Fit fit) {
+    this.fit = fit;
     this.missing = missing;
     this.fabric = fabric;
     this.grid = grid;
@@ -70,6 +78,10 @@ public final class Results {
     return points.stream()
         .filter(each -> each.driver() != measured.driver() && each.point().equals(measured.point()))
         .findFirst();
+  }
+
+  boolean isFitted(PointResult point) {
+    return fit.points().contains(point.point());
   }
 
   /** By how many per cent the predicted p50 is above the measured one. */

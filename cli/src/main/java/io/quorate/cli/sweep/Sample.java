@@ -5,6 +5,7 @@ import io.quorate.base.json.JsonText;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
 
 /**
  * What one run of a point gave.
@@ -42,6 +43,9 @@ public record Sample(
   /** The key under which the summary of a run that did not pass names the check. */
   static final String REASON = "reason";
 
+  private static final String PERCENTILES = "latency-percentiles-ns";
+  private static final String BY_HOST = "latency-by-host-ns";
+
   public Sample {
     remarks = List.copyOf(remarks);
   }
@@ -56,6 +60,30 @@ public record Sample(
 
   OptionalDouble figure(Metric metric) {
     return metric.in(summary);
+  }
+
+  /** The member or server with the most work; empty if the run does not say. */
+  String busiest() {
+    return summary.has("busiest") ? summary.object("busiest").text("node") : "";
+  }
+
+  /** The latencies at 0 to 100 per cent; empty if there are none. */
+  List<Double> percentilesMs() {
+    return summary.has(PERCENTILES)
+        ? summary.numbers(PERCENTILES).stream().map(ns -> ns / 1e6).toList()
+        : List.of();
+  }
+
+  /** The client hosts that were served. */
+  List<String> hosts() {
+    return summary.has(BY_HOST) ? List.copyOf(summary.object(BY_HOST).names()) : List.of();
+  }
+
+  /** A client host's {@code p50}, {@code p99} or {@code mean}, unless it was not served. */
+  DoubleStream latencyMs(String host, String figure) {
+    return summary.has(BY_HOST) && summary.object(BY_HOST).has(host)
+        ? DoubleStream.of(summary.object(BY_HOST).object(host).number(figure) / 1e6)
+        : DoubleStream.empty();
   }
 
   boolean isOverloaded() {

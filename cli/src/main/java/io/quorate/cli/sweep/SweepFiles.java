@@ -28,11 +28,22 @@ public final class SweepFiles {
     if (results.points().stream().anyMatch(each -> each.intervalNs() > 0)) {
       files.put(Csv.OVER_TIME, csv.overTime(results));
     }
+    files.put(Csv.DISTRIBUTION, csv.distribution(results));
+    files.put(Csv.CLIENT_HOSTS, csv.clientHosts(results));
     List<String> tables = Stream.concat(files.keySet().stream(), Stream.of(Csv.RUNS)).toList();
     SequencedMap<String, String> plots = new LinkedHashMap<>();
-    Figures.of(results, heading.caption()).forEach((name, plot) -> plots.put(name, plot.svg()));
+    Figures.of(results, heading.caption())
+        .forEach((name, plot) -> {
+          plots.put(name, plot.svg());
+          files.put(forPrint(name), plot.bare().svg());
+        });
     files.putAll(plots);
     files.put(PAGE, SweepPage.of(results, heading, plots, tables));
     return files;
+  }
+
+  /** The file of a plot without its title and caption. */
+  static String forPrint(String plot) {
+    return plot.replace(".svg", "-print.svg");
   }
 }

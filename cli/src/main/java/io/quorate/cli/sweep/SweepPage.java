@@ -79,8 +79,9 @@ final class SweepPage {
   private static String figures(SequencedMap<String, String> plots) {
     return plots.entrySet().stream()
         .map(each ->
-            "<figure>%s<figcaption>%s</figcaption></figure>\n"
-                .formatted(each.getValue(), link(each.getKey())))
+            "<figure>%s<figcaption>%s, %s</figcaption></figure>\n"
+                .formatted(
+                    each.getValue(), link(each.getKey()), link(SweepFiles.forPrint(each.getKey()))))
         .collect(Collectors.joining());
   }
 

@@ -37,6 +37,9 @@ public record SweepSummary(
       }
       text.append(line("run it again", failed.command()));
     }
+    if (!results.fit.line().isEmpty()) {
+      text.append(line("measured", results.fit.line()));
+    }
     text.append(line("verdict", results.verdictText()));
     if (hasFiles) {
       text.append(line("table", directory.resolve(Csv.POINTS).toString()))
@@ -62,11 +65,14 @@ public record SweepSummary(
       object.put("resume-command", resumeCommand);
     }
     object.put("notes", Notes.of(results));
-    object.put("points", results.points().stream().map(SweepSummary::json).toList());
+    if (!results.fit.line().isEmpty()) {
+      object.put("measured-cost", results.fit.line());
+    }
+    object.put("points", results.points().stream().map(this::json).toList());
     return JsonText.writeIndented(object) + "\n";
   }
 
-  private static Map<String, Object> json(PointResult point) {
+  private Map<String, Object> json(PointResult point) {
     record Spread(double median, double least, double greatest) {}
     Map<String, Object> object = new LinkedHashMap<>();
     object.put("values", point.point().values());
@@ -77,6 +83,8 @@ public record SweepSummary(
       object.put("reason", point.worst().reason());
     }
     object.put("overloaded", point.isOverloaded());
+    object.put("fitted", results.isFitted(point));
+    object.put("busiest", point.worst().busiest());
     object.put("command", point.worst().command());
     for (Metric metric : Metric.values()) {
       point

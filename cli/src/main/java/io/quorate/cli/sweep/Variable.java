@@ -17,6 +17,9 @@ public record Variable(String name, List<String> values) {
   /** The variable that says who orders the requests. */
   public static final String BASELINE = "baseline";
 
+  /** Takes its place in a sweep with {@link CurveOptions}; the values are their names. */
+  public static final String CURVE = "curve";
+
   /** The curves of a sweep that names none. */
   public static final Variable USUAL_BASELINES =
       new Variable(
@@ -24,6 +27,8 @@ public record Variable(String name, List<String> values) {
           Stream.of(Baseline.SWITCHES, Baseline.HOSTS, Baseline.UNREPLICATED)
               .map(Baseline::word)
               .toList());
+
+  static final String IN_SWITCHES = " in switches";
 
   private static final String EXAMPLE = "write it like clients=1,4,16";
 
@@ -79,8 +84,9 @@ public record Variable(String name, List<String> values) {
     return new Variable(name, Stream.concat(values.stream(), more.stream()).distinct().toList());
   }
 
+  /** True for the variable whose values are the systems that are compared. */
   boolean isBaseline() {
-    return name.equals(BASELINE);
+    return name.equals(BASELINE) || name.equals(CURVE);
   }
 
   /** True if its values change the load, so that latency can be drawn against throughput. */
@@ -93,11 +99,14 @@ public record Variable(String name, List<String> values) {
     if (!isBaseline()) {
       return name + " " + value;
     }
+    if (name.equals(CURVE)) {
+      return value;
+    }
     if (value.contains(":")) {
-      return value.substring(value.lastIndexOf(':') + 1) + " in switches";
+      return value.substring(value.lastIndexOf(':') + 1) + IN_SWITCHES;
     }
     return switch (Baseline.named(value)) {
-      case SWITCHES -> "Paxos in switches";
+      case SWITCHES -> "Paxos" + IN_SWITCHES;
       case HOSTS -> "Paxos on hosts";
       case UNREPLICATED -> "unreplicated";
       case UNREPLICATED_SWITCH -> "unreplicated in a switch";

@@ -5,6 +5,7 @@ import static io.quorate.fabric.report.Line.object;
 import static io.quorate.fabric.report.RunLines.ms;
 
 import io.quorate.fabric.measure.MeasuredLines;
+import io.quorate.fabric.measure.Measurement;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.RunLines;
@@ -43,7 +44,9 @@ public final class FigureLines {
     }
     List<Line> lines = new ArrayList<>(scenario.fabric().hasPaxos() ? paxos() : network());
     if (scenario.fabric().hasPaxos()) {
-      lines.addAll(MeasuredLines.of(result.measurement(scenario)));
+      Measurement measured = result.measurement(scenario);
+      lines.addAll(MeasuredLines.of(measured));
+      lines.add(WorkLine.of(result, measured.answersPerSecond()));
       lines.addAll(List.of(failOver(), Line.of(Label.HEALING, healing())));
     }
     lines.addAll(scenario.fabric().hasNetwork() ? expect() : List.of());

@@ -32,6 +32,7 @@ public final class MeasuredRuns {
         result.troubles(),
         result.moments(),
         result.samplers(),
+        result.work(),
         options);
   }
 

@@ -121,6 +121,7 @@ final class NetworkRun implements Simulation {
         checks.warnings(),
         faults.moments(),
         sampling == null ? List.of() : sampling.finish(),
+        List.of(),
         MeasureOptions.DEFAULT);
   }
 

@@ -123,6 +123,7 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
         List.of(),
         faults.moments(),
         List.of(),
+        List.of(),
         MeasureOptions.DEFAULT);
   }
 

@@ -63,6 +63,7 @@ final class RunEvaluator {
         troubles(),
         context.faults.moments(),
         context.sampling == null ? List.of() : context.sampling.finish(),
+        context.fabric.work(),
         MeasureOptions.DEFAULT);
   }
 

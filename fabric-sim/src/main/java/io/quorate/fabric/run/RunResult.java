@@ -11,6 +11,7 @@ import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.sampling.SamplerResult;
 import io.quorate.fabric.tally.SwitchTally;
+import io.quorate.sim.NodeWork;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +36,7 @@ import java.util.TreeMap;
  * @param troubles what needs an operator, a sentence each: stuck members, or apps' warnings
  * @param moments what happened that a fault could have waited for, in its order
  * @param samplers the estimate and true count of each of the fabric's samplers
+ * @param work of each member and server that had a message
  * @param measuring the warm-up and the interval of {@link #latency} and {@link #measurement}
  */
 public record RunResult(
@@ -49,6 +51,7 @@ public record RunResult(
     List<String> troubles,
     List<TimedMoment> moments,
     List<SamplerResult> samplers,
+    List<NodeWork> work,
     MeasureOptions measuring) {
 
   /** Violations that are kept; one event may cause thousands. */
@@ -61,6 +64,7 @@ public record RunResult(
     troubles = List.copyOf(troubles);
     moments = List.copyOf(moments);
     samplers = List.copyOf(samplers);
+    work = List.copyOf(work);
     counts = Collections.unmodifiableMap(new TreeMap<>(counts));
     drops = Collections.unmodifiableMap(new TreeMap<>(drops));
   }
@@ -175,6 +179,7 @@ public record RunResult(
         troubles,
         moments,
         samplers,
+        work,
         measuring);
   }
 

@@ -5,7 +5,6 @@ import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.RecoveredState;
-import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.tally.SlotLog;
 import io.quorate.fabric.trace.TraceDigest;
 import io.quorate.fabric.trace.TraceEvent;

@@ -3,7 +3,6 @@ package io.quorate.fabric.run;
 import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Service;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientCounts;
@@ -324,12 +323,17 @@ final class ServiceRun {
   private boolean haveAll() {
     Configuration now = watch.changes().newest();
     List<SimulatedInstance> current =
-        members().stream().filter(each -> now.isMember(each.node())).toList();
+        members().stream().filter(each -> now.isMember(each.node()) && decides(each)).toList();
     long end =
         current.stream()
             .mapToLong(SimulatedInstance::nextSlot)
             .reduce(watch.tally().slots(), Math::max);
     return current.stream().allMatch(each -> each.nextSlot() == end) && hosts.haveAll();
+  }
+
+  /** A member of a user's protocol need not decide if it has no server. */
+  private boolean decides(SimulatedInstance member) {
+    return member.replica() != null || member.nextSlot() > 0 || !member.hosts().isEmpty();
   }
 
   /** Adds the members, their next slots and the hosts to a violation of convergence. */

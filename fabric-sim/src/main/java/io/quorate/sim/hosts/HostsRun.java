@@ -125,7 +125,7 @@ public final class HostsRun {
     }
     if (habits.contains(ServerHabit.SLOW) || habits.contains(ServerHabit.BATCHES)) {
       SeededRandom random = new SeededRandom(context.seed()).split(host.name() + "/pace");
-      server.slowDown(context.simulator(), DATAGRAM_NS + random.nextLong(2 * DATAGRAM_NS));
+      server.slowDown(DATAGRAM_NS + random.nextLong(2 * DATAGRAM_NS));
     }
     if (habits.contains(ServerHabit.OWN)) {
       attend(server);

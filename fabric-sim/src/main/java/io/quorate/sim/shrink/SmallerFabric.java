@@ -88,8 +88,7 @@ final class SmallerFabric {
   }
 
   private static Switch keeping(Switch each, Predicate<String> stays) {
-    return new Switch(
-        each.name(), each.ports().stream().filter(port -> stays.test(port.peer())).toList());
+    return each.with(each.ports().stream().filter(port -> stays.test(port.peer())).toList());
   }
 
   /** Validates the scenario by writing and reading its files; null if they are refused. */

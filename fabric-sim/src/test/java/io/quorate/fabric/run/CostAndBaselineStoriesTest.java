@@ -52,14 +52,14 @@ final class CostAndBaselineStoriesTest {
     assertThat(run(star(PACKETS), "clients=1", 5, "").summary())
         .contains("processing takes no time");
     Ran costly = run(star(PACKETS + "cost: {member: 10us, host: 20us}"), "clients=1", 5, "");
-    assertThat(costly.summary()).contains("10us at a member, and 20us at a server");
+    assertThat(costly.summary()).contains("10us to receive in a switch, 20us to receive on a host");
     assertThat(SimulatedReport.of(costly.scenario, costly.result).json())
-        .containsIgnoringWhitespaces("\"cost-ns\": {\"member\": 10000, \"host\": 20000}");
+        .containsIgnoringWhitespaces("\"cost-ns\": {\"member\": 10000, \"member-send\": 0, \"host\": 20000,");
   }
 
   @ParameterizedTest
-  @CsvSource({"SWITCHES, 820", "HOSTS, 1120", "UNREPLICATED, 620", "UNREPLICATED_SWITCH, 420"})
-  void aHostsCostIsPaidOnceByEachProcessOnAHost(Baseline baseline, long p50Us) {
+  @CsvSource({"SWITCHES, 820", "HOSTS, 1020", "UNREPLICATED, 620", "UNREPLICATED_SWITCH, 420"})
+  void aHostsCostIsPaidOnceByEachHost(Baseline baseline, long p50Us) {
     Ran ran = run(baseline.of(star(PACKETS + "cost: {host: 100us}")), "clients=1", 30, "");
 
     assertThat(ran.result.measurement(ran.scenario).latencyNs(50)).isEqualTo(p50Us * 1_000);
@@ -74,6 +74,48 @@ final class CostAndBaselineStoriesTest {
     Ran ran = run(Baseline.HOSTS.of(StarNetwork.parse(text)), "clients=200", 5, "");
 
     assertThat(ran.result.drops()).isEmpty();
+  }
+
+  @Test
+  void theSummaryNamesTheBusiestNode() {
+    String cost = "cost: {member: {receive: 30us, send: 10us}}";
+    Fabric fabric = StarNetwork.of(3, VOLATILE + ", batch: 1", STATE_MACHINE + cost);
+
+    assertThat(run(fabric, "clients=20", 200, "").summary())
+        .containsPattern("6\\.\\d for a request; the busiest node, T1, receives 3.[01] and sends 3.[01]")
+        .contains("busy 100% of the time");
+  }
+
+  @Test
+  void delaysAddUpAndLimitNoRate() {
+    Ran ran = run(star(STATE_MACHINE + "cost: {link: 100us, client: 1ms}"), "clients=1", 50, "");
+
+    assertThat(ran.result.measurement(ran.scenario).latencyNs(50))
+        .isEqualTo((820 + 10 * 100 + 1_000) * 1_000);
+  }
+
+  @Test
+  void aReadWithoutASlotIsExecutedToo() {
+    Fabric fabric =
+        StarNetwork.of(3, VOLATILE + ", reads: index", STATE_MACHINE + "cost: {execute: 1ms}");
+    Workload reads = Workload.parse("kv:reads=100,think=0,clients=4");
+    Scenario scenario = new Scenario(fabric, reads, FaultSchedule.NONE, 1, 200 * MS);
+    RunResult result = Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.unlimitedTime());
+
+    assertThat(result.measurement(scenario).answersPerSecond()).isBetween(500.0, 1_020.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"crash: h1", "pause: leader", "crash: h2-server", "isolate: h2", "reboot: T3"})
+  void aGroupOfSwitchesAndHostsSurvivesAFault(String fault) {
+    String cost = "cost: {member: 5us, host: {receive: 10us, send: 10us}, execute: 10us}";
+    String text = StarNetwork.text(3, VOLATILE, PACKETS + cost);
+    Fabric mixed = StarNetwork.parse(text.replace("members: [T1, T2,", "members: [h1, h2,"));
+    String lasting = fault.startsWith("reboot") ? "" : "for: 20ms, ";
+    Ran ran = run(mixed, "clients=2", 60, "{at: 20ms, " + lasting + fault + "}");
+
+    assertThat(ran.result.problems()).isEmpty();
+    assertThat(ran.result.count(Figure.ANSWERED)).isEqualTo(ran.result.count(Figure.OPERATIONS));
   }
 
   @Test

@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class BaselineRewrite {
 
-  private static final LinkFields NO_DISTANCE =
-      new LinkFields(new Latency.Constant(0), 0, Costs.QUEUE_MESSAGES, 0, 0);
-
   /** Leaves room for a suffix within the longest name. */
   private static final int STEM_CHARS_MAX = 24;
 
@@ -82,7 +79,7 @@ final class BaselineRewrite {
             old.expect(),
             old.controllerLatency(),
             old.sampling(),
-            costs(),
+            old.costs(),
             baseline,
             old.countsOnlyLinks());
     try {
@@ -94,9 +91,15 @@ final class BaselineRewrite {
     return fabric;
   }
 
-  private static Switch sorted(String name, List<Switch.Port> ports) {
+  private Switch sorted(String name, List<Switch.Port> ports) {
     return new Switch(
-        name, ports.stream().sorted(Comparator.comparingInt(Switch.Port::number)).toList());
+        name,
+        ports.stream().sorted(Comparator.comparingInt(Switch.Port::number)).toList(),
+        wasHost(name) || memberHosts.containsValue(name));
+  }
+
+  private boolean wasHost(String node) {
+    return old.switches().stream().anyMatch(each -> each.isHost() && each.name().equals(node));
   }
 
   private void refuseUnfit() {
@@ -117,23 +120,6 @@ final class BaselineRewrite {
     return BadFile.whole("--baseline " + baseline.word(), what, advice);
   }
 
-  /** A lone server gets its requests through a member, but only one of the two may cost time. */
-  private Costs costs() {
-    Costs given = old.costs();
-    long ownNs = baseline.isOnHosts() && given.hostNs() > 0 ? given.hostNs() : given.memberNs();
-    List<Service.Delivery> deliveries =
-        old.services().stream().map(each -> each.service().delivery()).distinct().toList();
-    if (baseline.isReplicated() || !deliveries.contains(Service.Delivery.PACKETS)) {
-      return new Costs(ownNs, given.hostNs());
-    }
-    if (deliveries.size() > 1 && ownNs > 0) {
-      throw refusal(
-          "a cost cannot be given to lone servers and lone state machines at once",
-          "give all services the same delivery, or remove \"cost\"");
-    }
-    return new Costs(0, ownNs);
-  }
-
   // ---------------------------------------------------------------- services
 
   private Tenant rewrite(Tenant tenant) {
@@ -146,7 +132,11 @@ final class BaselineRewrite {
     Map<String, String> places = new LinkedHashMap<>();
     for (String member : members) {
       Host first = firstHost(member, servers);
-      places.put(member, baseline.isOnHosts() ? memberHost(member, first) : member);
+      if (wasHost(member) && !baseline.isOnHosts()) {
+        throw refusal("the leader " + member + " is a host", "write --baseline unreplicated");
+      }
+      boolean moves = baseline.isOnHosts() && !wasHost(member);
+      places.put(member, moves ? memberHost(member, first) : member);
     }
     servers.forEach(each -> unplug(each.name()));
     Service service = tenant.service();
@@ -156,7 +146,7 @@ final class BaselineRewrite {
       kept.forEach(each -> plug(each, place.apply(each.attachedTo()), distance(each, servers)));
     } else if (!kept.isEmpty()) {
       kept = List.of(firstOn(group.leader(), servers).orElse(servers.getFirst()));
-      plug(kept.getFirst(), place.apply(group.leader()), NO_DISTANCE);
+      plug(kept.getFirst(), place.apply(group.leader()), MemberHost.NO_DISTANCE);
     }
     for (Host each : servers) {
       if (!kept.contains(each)) {
@@ -233,7 +223,7 @@ final class BaselineRewrite {
   private LinkFields distance(Host server, List<Host> servers) {
     Host first = firstOn(server.attachedTo(), servers).orElseThrow();
     return server.equals(first)
-        ? NO_DISTANCE
+        ? MemberHost.NO_DISTANCE
         : LinkFields.of(linkOf(first)).then(LinkFields.of(linkOf(server)));
   }
 

@@ -49,8 +49,8 @@ final class FabricReader {
    *   <dt>{@code bfd}
    *   <dd>The default {@code bfd} of the links. Default: {@code no}; with {@code machines}, 100ms.
    *   <dt>{@code cost}
-   *   <dd>The simulated time that members and servers take for each message, like {@code {member:
-   *       10us, host: 20us}}. Default: none.
+   *   <dd>The simulated time that processing takes, like {@code {member: 10us, host: 20us}}.
+   *       Default: none.
    *   <dt>{@code rewritten-as}
    *   <dd>In a file that a run has saved: the {@code --baseline} that was applied. It rewrites
    *       nothing.
@@ -100,8 +100,6 @@ final class FabricReader {
   private final Nodes nodes;
   private final Wiring wiring;
 
-  private final boolean plainHosts;
-
   /** The earlier version whose defaults stay, if there is one. */
   private final @Nullable Fabric running;
 
@@ -109,7 +107,6 @@ final class FabricReader {
     this.running = running;
     this.top = top;
     this.nodes = new Nodes(top.need("switches", NODES_EXAMPLE), top.get("hosts"), top.has("paxos"));
-    this.plainHosts = nodes.hosts().stream().anyMatch(host -> host.role() == Host.Role.PLAIN);
     this.wiring = new Wiring(nodes, top.get("links"), top.get("bfd"), top.has(MachinesReader.KEY));
   }
 
@@ -185,17 +182,20 @@ final class FabricReader {
   }
 
   private Fabric withPaxos(String name, int mtuBytes, List<Switch> switches) {
+    Entry rewritten = top.get(Baseline.KEY);
+    Baseline baseline = rewritten == null ? Baseline.SWITCHES : Baseline.read(rewritten);
+    ServiceListReader services =
+        new ServiceListReader(
+            nodes, top.need("paxos", "paxos: {members: [S1]}"), top.get("service"), baseline);
+    boolean plainHosts =
+        nodes.hosts().stream()
+            .anyMatch(host -> host.role() == Host.Role.PLAIN && !services.isMember(host.name()));
     if (!plainHosts) {
       refuseKey(
           "expect",
           "\"expect\" is about ordinary hosts, and this fabric has none",
           "remove it, or add one, like {host: pc, on: " + switches.getFirst().name() + "}");
     }
-    Entry rewritten = top.get(Baseline.KEY);
-    Baseline baseline = rewritten == null ? Baseline.SWITCHES : Baseline.read(rewritten);
-    ServiceListReader services =
-        new ServiceListReader(
-            nodes, top.need("paxos", "paxos: {members: [S1]}"), top.get("service"), baseline);
     List<PaxosGroup> groups = services.groups();
     if (rewritten != null) {
       groups.forEach(group -> requireRewritten(rewritten, baseline, group));
@@ -205,24 +205,29 @@ final class FabricReader {
     List<Tenant> all = services.withServices(reader.addresses());
     List<Host> hosts =
         nodes.hosts().stream()
-            .map(each -> host(reader, each, services.groupOf(each), all))
+            .map(each -> host(reader, each, services.groupOf(each), all, plainHosts))
             .toList();
     List<FlowLine> lines = flows();
     refuseMisplacedHosts(all, services);
     all.forEach(each -> ReadsReader.refuseForPackets(top.need("paxos", ""), each));
     Tenant first = all.getFirst();
+    MembersOnHosts placed = new MembersOnHosts(switches, hosts, wiring.links());
+    groups.forEach(group -> group.members().forEach(each -> placed.place(each, all, nodes)));
+    if (baseline.isOnHosts()) {
+      groups.forEach(group -> group.members().forEach(placed::markAsHost));
+    }
     return new Fabric(
         name,
         mtuBytes,
         first.service(),
-        switches,
-        hosts,
-        wiring.links(),
+        placed.switches,
+        placed.hosts,
+        placed.links,
         first.group(),
         lines,
         all.subList(1, all.size()),
         pipeline(),
-        expect(hosts.stream().filter(host -> host.role() != Host.Role.SERVICE).toList()),
+        expect(placed.hosts.stream().filter(host -> host.role() != Host.Role.SERVICE).toList()),
         controllerLatency(),
         SamplingReader.read(top.get("sampling"), switches),
         Costs.read(top.get(Costs.KEY)),
@@ -279,7 +284,8 @@ final class FabricReader {
   }
 
   /** Beside ordinary hosts, a client is one of them too. */
-  private Host host(HostReader reader, HostDraft draft, int group, List<Tenant> services) {
+  private Host host(
+      HostReader reader, HostDraft draft, int group, List<Tenant> services, boolean plainHosts) {
     Entry ip = draft.fields().get("ip");
     if (ip != null && draft.role() != Host.Role.PLAIN && HostReader.isDhcp(ip)) {
       throw ip.bad(
@@ -316,13 +322,12 @@ final class FabricReader {
     boolean anyClient = false;
     Set<Integer> served = new LinkedHashSet<>();
     for (HostDraft host : nodes.hosts()) {
-      String place = Entry.quoted(host.name()) + " is on " + host.on();
       switch (host.role()) {
         case CLIENT -> anyClient = true;
         case SERVICE -> {
           Tenant own = services.of(host, all);
           served.add(own.group().id());
-          refuseUnserved(host, place, own);
+          refuseUnserved(host, services.placeOf(host), own);
         }
         case PLAIN -> {}
       }
@@ -346,11 +351,12 @@ final class FabricReader {
   }
 
   private static void refuseUnserved(HostDraft host, String place, Tenant own) {
-    if (!own.group().members().contains(host.on())) {
+    if (!own.group().members().contains(place)) {
       throw host.where()
           .bad(
-              "service host " + place + ", which is not a member of the Paxos group",
-              "attach it to a member: only members deliver");
+              "service host %s is on %s, which is not a member of the Paxos group"
+                  .formatted(Entry.quoted(host.name()), host.on()),
+              "attach it to a member, or make it one: only members deliver");
     }
   }
 

@@ -69,8 +69,7 @@ final class FabricWriter {
 
   private void costs(Costs costs) {
     if (!costs.equals(Costs.NONE)) {
-      line(
-          "cost: {member: %s, host: %s}", Units.time(costs.memberNs()), Units.time(costs.hostNs()));
+      line("%s", costs.yaml());
     }
   }
 
@@ -198,7 +197,7 @@ final class FabricWriter {
               + (port.tunnel() == null ? "" : ", " + VxlanFields.yaml(port.tunnel()));
       ports.append(more.isEmpty() ? port.peer() : "{to: " + port.peer() + more + "}");
     }
-    line("  - {name: %s, ports: {%s}}", node.name(), ports);
+    line("  - {name: %s, ports: {%s}%s}", node.name(), ports, node.isHost() ? ", host: yes" : "");
   }
 
   private static String switchesOf(Fabric fabric, Host host) {

@@ -39,6 +39,9 @@ final class FileEdit {
       return withFirstMembers(root, Integer.parseInt(setting.value()));
     }
     Entry edited = set(root, path);
+    if (isKey(setting.key(), "paxos.members") && !setting.entry().isTable()) {
+      return withHostsOf(edited, texts(setting.entry()));
+    }
     boolean losesDisks =
         isKey(setting.key(), "paxos.durability") && isKey(setting.value(), "volatile");
     return losesDisks ? withGroups(edited, group -> with(group, "disk", null)) : edited;
@@ -112,29 +115,51 @@ final class FileEdit {
         .toList();
   }
 
-  /** The other members only forward, and so lose their service hosts. */
+  /** In a group with members on hosts, only those are counted, and its switches all stay. */
   private Entry withFirstMembers(Entry root, int count) {
     if (written.services().size() != 1) {
       throw bad("a number of members needs a file with one group", "list the members");
     }
     Entry paxos = root.fields("a fabric", FabricReader.KEYS).need("paxos", "");
     Entry group = paxos.isTable() ? paxos : paxos.list("a list").getFirst();
-    List<String> listed = texts(get(group, "members"));
+    List<String> all = texts(get(group, "members"));
+    List<String> hosts =
+        entriesOf(root, "hosts").flatMap(each -> hostNames(each).stream()).toList();
+    List<String> onHosts = all.stream().filter(hosts::contains).toList();
+    List<String> listed = onHosts.isEmpty() ? all : onHosts;
     if (count < 1 || count > listed.size()) {
       throw bad(
           "the file lists " + listed.size() + " members",
           "write at most " + listed.size() + ", or list more");
     }
-    List<String> kept = listed.subList(0, count);
+    List<String> dropped = listed.subList(count, listed.size());
     for (String key : List.of("members", Roles.LEARNERS, Roles.STANDBY)) {
-      group = keeping(group, key, name -> kept.contains(name.text("a switch")));
+      group = keeping(group, key, name -> !dropped.contains(name.text("a member")));
     }
-    return keeping(
+    return withHostsOf(
         with(root, "paxos", paxos.isTable() ? group : source.list(List.of(group))),
-        "hosts",
-        host ->
-            SERVICE_HOSTS.stream().allMatch(key -> get(host, key) == null)
-                || kept.containsAll(texts(get(host, "on"))));
+        texts(get(group, "members")));
+  }
+
+  /** Removes the service hosts that none of these members feeds. */
+  private Entry withHostsOf(Entry root, List<String> members) {
+    List<Entry> kept = new ArrayList<>();
+    for (Entry host : entriesOf(root, "hosts").toList()) {
+      for (String key : SERVICE_HOSTS) {
+        if (get(host, key) != null && !members.containsAll(texts(get(host, "on")))) {
+          boolean stayAll = members.containsAll(texts(get(host, key)));
+          host = stayAll ? host : keeping(host, key, name -> members.contains(name.text("a host")));
+        }
+      }
+      if (!hostNames(host).isEmpty()) {
+        kept.add(host);
+      }
+    }
+    return with(root, "hosts", source.list(kept));
+  }
+
+  private static Stream<Entry> entriesOf(Entry table, String key) {
+    return Stream.ofNullable(get(table, key)).flatMap(list -> list.list("a list").stream());
   }
 
   private Entry withGroups(Entry root, UnaryOperator<Entry> change) {

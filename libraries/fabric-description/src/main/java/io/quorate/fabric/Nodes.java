@@ -19,8 +19,9 @@ final class Nodes {
    * A switch as declared.
    *
    * @param ports the numbers the file gives to ports, or null
+   * @param isHost the key by which a saved file marks a member's host, or null
    */
-  record SwitchDraft(String name, @Nullable Entry ports) {}
+  record SwitchDraft(String name, @Nullable Entry ports, @Nullable Entry isHost) {}
 
   /**
    * A host as declared.
@@ -49,10 +50,10 @@ final class Nodes {
    *   <dt>{@code client}, {@code clients}
    *   <dd>Hosts that use the service, on any switch.
    *   <dt>{@code service-host}, {@code service-hosts}
-   *   <dd>Hosts that run the service, on a member of the group. With a state machine they are idle,
-   *       and only give a baseline the link to a member's host.
+   *   <dd>Hosts that run the service. Each is a member of the group, or is on one. With a state
+   *       machine, those that are no members only give a baseline the link to a member's host.
    *   <dt>{@code host}, {@code hosts}
-   *   <dd>Ordinary hosts, which the switches' apps connect.
+   *   <dd>Ordinary hosts, which the switches' apps connect. One that is a member runs nothing else.
    *   <dt>{@code on}
    *   <dd>Its switch. An ordinary host may have two links: {@code [S1, S1]} or {@code [S1, S2]}.
    *       Required.
@@ -141,14 +142,31 @@ final class Nodes {
         Nearest.advice(name, known, "the switches are"));
   }
 
+  /** The name of a switch, or of a host that can run a member. */
+  String useMember(Entry entry) {
+    String name = entry.text("the name of a switch or host");
+    for (HostDraft host : hosts) {
+      if (host.name().equals(name)) {
+        if (host.role() == Host.Role.CLIENT || host.switches().size() > 1) {
+          throw entry.bad(
+              Entry.quoted(name)
+                  + (host.role() == Host.Role.CLIENT ? " is a client" : " has two links"),
+              "name a switch, a service host, or an ordinary host with one link");
+        }
+        return name;
+      }
+    }
+    return useSwitch(entry);
+  }
+
   private void readSwitch(Entry entry) {
     SwitchDraft declared;
     if (entry.isTable()) {
-      Fields fields = entry.fields("a switch", List.of("name", "ports"));
+      Fields fields = entry.fields("a switch", List.of("name", "ports", "host"));
       String name = names.declare(fields.need("name", "name: S1"));
-      declared = new SwitchDraft(name, fields.get("ports"));
+      declared = new SwitchDraft(name, fields.get("ports"), fields.get("host"));
     } else {
-      declared = new SwitchDraft(names.declare(entry), null);
+      declared = new SwitchDraft(names.declare(entry), null, null);
     }
     switches.add(declared);
     switchNames.add(declared.name());

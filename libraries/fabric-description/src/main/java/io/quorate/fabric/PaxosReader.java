@@ -19,8 +19,8 @@ final class PaxosReader {
    *
    * <dl>
    *   <dt>{@code members}
-   *   <dd>All switches that may ever belong to the group. A member's node id is its position here,
-   *       from 1. Required.
+   *   <dd>All switches and hosts that may ever belong to the group. A member's node id is its
+   *       position here, from 1. Required.
    *   <dt>{@code standby}
    *   <dd>Members that play no role until the group is changed.
    *   <dt>{@code learners}
@@ -220,7 +220,7 @@ final class PaxosReader {
   private List<String> members(Entry list) {
     SequencedMap<String, Entry> members = new LinkedHashMap<>();
     for (Entry entry : list.list("a list of switches, like [S1, S2, S3]")) {
-      String name = nodes.useSwitch(entry);
+      String name = nodes.useMember(entry);
       Entry earlier = members.putIfAbsent(name, entry);
       if (earlier != null) {
         throw entry.bad(Entry.quoted(name) + " is listed twice", "remove one");
@@ -237,7 +237,7 @@ final class PaxosReader {
     if (given == null) {
       return voters.getFirst();
     }
-    String leader = nodes.useSwitch(given);
+    String leader = nodes.useMember(given);
     if (members.contains(leader) && !voters.contains(leader)) {
       throw given.bad(
           "leader " + Entry.quoted(leader) + " is not an initial acceptor",
@@ -256,7 +256,7 @@ final class PaxosReader {
     if (given == null) {
       return "";
     }
-    String backup = nodes.useSwitch(given);
+    String backup = nodes.useMember(given);
     if (!voters.contains(backup) || backup.equals(leader)) {
       throw given.bad(
           "backup " + Entry.quoted(backup) + " must be a member other than the leader",

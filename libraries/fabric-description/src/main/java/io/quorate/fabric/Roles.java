@@ -63,7 +63,7 @@ public record Roles(List<String> learners, List<String> standby) {
       return names;
     }
     for (Entry entry : given.oneOrMore("a list of members, like [S4, S5]")) {
-      String name = nodes.useSwitch(entry);
+      String name = nodes.useMember(entry);
       if (!members.contains(name)) {
         throw entry.bad(
             Entry.quoted(name) + " is not a member of the group",

@@ -78,7 +78,17 @@ final class ServiceListReader {
     return all;
   }
 
-  /** The host's {@code group}, or else the first group of its switch. */
+  /** True if the switch or host belongs to some group. */
+  boolean isMember(String node) {
+    return groups.values().stream().anyMatch(group -> group.members().contains(node));
+  }
+
+  /** The node whose member feeds a service host: the host itself, or else its switch. */
+  String placeOf(HostDraft host) {
+    return isMember(host.name()) ? host.name() : host.on();
+  }
+
+  /** The host's {@code group}, or else the first group of its place. */
   int groupOf(HostDraft host) {
     Entry given = host.fields().get("group");
     if (host.role() != Host.Role.SERVICE) {
@@ -99,7 +109,7 @@ final class ServiceListReader {
       return id;
     }
     return groups.values().stream()
-        .filter(group -> group.members().contains(host.on()))
+        .filter(group -> group.members().contains(placeOf(host)))
         .findFirst()
         .orElseGet(() -> groups.values().iterator().next())
         .id();

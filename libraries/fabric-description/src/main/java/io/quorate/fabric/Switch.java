@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name unique among switches and hosts
  * @param ports ascending by number, from 1
+ * @param isHost true for an end host that runs a member, and therefore a switch's programs
  */
-public record Switch(String name, List<Port> ports) {
+public record Switch(String name, List<Port> ports, boolean isHost) {
 
   /**
    * One port.
@@ -35,6 +36,16 @@ public record Switch(String name, List<Port> ports) {
 
   public Switch {
     ports = List.copyOf(ports);
+  }
+
+  /** A real switch. */
+  public Switch(String name, List<Port> ports) {
+    this(name, ports, false);
+  }
+
+  /** The same node with other ports. */
+  public Switch with(List<Port> otherPorts) {
+    return new Switch(name, otherPorts, isHost);
   }
 
   /** The settings of a VXLAN port; null for any other port number. */

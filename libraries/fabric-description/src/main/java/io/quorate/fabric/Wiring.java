@@ -91,9 +91,15 @@ final class Wiring {
 
   /** The switch with its ports numbered. */
   Switch numbered(SwitchDraft draft, List<Switch.Port> running) {
+    Entry mark = draft.isHost();
+    boolean isHost = mark != null && mark.yesOrNo();
+    if (mark != null && isHost && !isLeaf(draft.name())) {
+      throw mark.bad("a member's host has exactly one link to a switch", "remove this key");
+    }
     return new Switch(
         draft.name(),
-        new PortNumberReader(draft.name(), of(draft.name())).read(draft.ports(), running));
+        new PortNumberReader(draft.name(), of(draft.name())).read(draft.ports(), running),
+        isHost);
   }
 
   /** True if the switch has exactly one link to another switch. */
@@ -102,7 +108,9 @@ final class Wiring {
   }
 
   /** Refuses the first switch that has no path to the given one. */
-  void requireAllReachableFrom(String start) {
+  void requireAllReachableFrom(String node) {
+    HostDraft host = hosts.get(node);
+    String start = host == null ? node : host.on();
     SequencedSet<String> reached = new LinkedHashSet<>(List.of(start));
     Deque<String> border = new ArrayDeque<>(reached);
     while (!border.isEmpty()) {

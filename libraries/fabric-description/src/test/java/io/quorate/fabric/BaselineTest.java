@@ -87,14 +87,28 @@ final class BaselineTest {
   }
 
   @Test
-  void whatRunsOnAHostPaysTheHostsCostOrElseTheMembers() {
+  void aMovedMemberPaysTheHostsCostOrElseTheMembers() {
     Fabric memberOnly = FABRIC.withCosts(new Costs(10_000, 0));
 
-    assertThat(Baseline.HOSTS.of(FABRIC).costs()).isEqualTo(new Costs(20_000, 20_000));
-    assertThat(Baseline.HOSTS.of(memberOnly).costs()).isEqualTo(new Costs(10_000, 0));
-    assertThat(Baseline.UNREPLICATED.of(FABRIC).costs()).isEqualTo(new Costs(0, 20_000));
-    assertThat(Baseline.UNREPLICATED.of(memberOnly).costs()).isEqualTo(new Costs(0, 10_000));
-    assertThat(Baseline.UNREPLICATED_SWITCH.of(FABRIC).costs()).isEqualTo(new Costs(0, 10_000));
+    assertThat(leadersCostNs(FABRIC)).isEqualTo(10_000);
+    assertThat(leadersCostNs(Baseline.HOSTS.of(FABRIC))).isEqualTo(20_000);
+    assertThat(leadersCostNs(Baseline.HOSTS.of(memberOnly))).isEqualTo(10_000);
+    assertThat(leadersCostNs(Baseline.UNREPLICATED.of(FABRIC))).isEqualTo(20_000);
+    assertThat(leadersCostNs(Baseline.UNREPLICATED_SWITCH.of(FABRIC))).isEqualTo(10_000);
+  }
+
+  private static long leadersCostNs(Fabric fabric) {
+    return fabric.switches().stream()
+        .filter(each -> each.name().equals(fabric.group().leader()))
+        .mapToLong(each -> Costs.ofMember(fabric, each).receiveNs())
+        .sum();
+  }
+
+  @Test
+  void aBaselineThatRelease080HasSavedHasItsMembersOnHosts() {
+    Fabric hosts = Baseline.HOSTS.of(FABRIC);
+
+    assertThat(parse(FabricFile.write(hosts).replace(", host: yes", ""))).isEqualTo(hosts);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.quorate.spi;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,6 +30,22 @@ public interface ProtocolNode {
    *     #frameBytesMax} or, with {@link Feature#LONG_MESSAGES}, than 1 MiB
    */
   void send(int to, byte[] frame);
+
+  /**
+   * As {@link #send} to each of these members, but it costs this member only one send. Each copy
+   * may be lost by itself.
+   */
+  default void multicast(Collection<Integer> to, byte[] frame) {
+    to.forEach(each -> send(each, frame));
+  }
+
+  /**
+   * The members that have a server, in ascending order. These must decide every request. Any other
+   * member may decide nothing at all, as a sequencer does.
+   */
+  default Set<Integer> serving() {
+    return firstVoters();
+  }
 
   /** The most bytes that travel in one frame. Client requests are at least 64 bytes shorter. */
   int frameBytesMax();

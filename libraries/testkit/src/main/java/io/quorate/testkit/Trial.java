@@ -60,6 +60,7 @@ public final class Trial extends TrialSettings<Trial> {
 
   private @Nullable Server server;
   private @Nullable Path requestFile;
+  private boolean restarts = true;
 
   private Trial() {}
 
@@ -128,6 +129,15 @@ public final class Trial extends TrialSettings<Trial> {
    */
   public Trial orderedBy(Supplier<? extends OrderingProtocol> members) {
     protocol = members;
+    return this;
+  }
+
+  /**
+   * Leaves out the random faults that end a member's process, for a protocol that saves nothing.
+   * Members are still paused and cut off.
+   */
+  public Trial withoutRestarts() {
+    restarts = false;
     return this;
   }
 
@@ -313,6 +323,9 @@ public final class Trial extends TrialSettings<Trial> {
    * survive data loss unless it was designed to.
    */
   private boolean isAllowed(TimedFault timed, boolean hasChanges) {
+    if (!restarts && FaultEffect.LOSES_MEMORY.isOf(timed.fault())) {
+      return false;
+    }
     return switch (timed.fault()) {
       case Fault.Reconfigure _ -> faults && (protocol == null || hasChanges);
       case Fault.Disturb _ -> true;

@@ -61,7 +61,7 @@ public record AttachedVariant(Baseline baseline, long linkDelayNs, List<FabricSe
       ports.add(added.contains(port.peer()) ? new Switch.Port(++highest, port.peer()) : port);
     }
     ports.sort(Comparator.comparingInt(Switch.Port::number));
-    return new Switch(at.name(), ports);
+    return at.with(ports);
   }
 
   private Link delayed(Link link, Fabric fabric) {

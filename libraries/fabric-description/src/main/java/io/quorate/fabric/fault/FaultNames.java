@@ -78,6 +78,7 @@ final class FaultNames {
   /** Empty unless the fabric is a baseline on hosts. */
   List<String> hostsOfMembersAt(String switchName) {
     return memberHosts.stream()
+        .filter(_ -> fabric.baseline().isOnHosts())
         .filter(each -> each.switchName().equals(switchName))
         .map(MemberHost::name)
         .toList();

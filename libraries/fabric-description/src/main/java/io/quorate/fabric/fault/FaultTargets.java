@@ -113,7 +113,7 @@ final class FaultTargets {
     };
   }
 
-  /** Replaces each member that a baseline has moved to a host by that host's switch. */
+  /** Replaces each member on a host by that host's switch. */
   private List<String> switchesOf(List<String> names) {
     List<String> switches = new ArrayList<>(names);
     for (MemberHost host : MemberHost.in(fabric)) {
@@ -125,7 +125,7 @@ final class FaultTargets {
   /** A member on a host is cut off alone if possible, and otherwise with its switch. */
   private Optional<Fault.Partition> cut(Fault.Partition sides, List<String> names) {
     Optional<Fault.Partition> named = parting(sides, names).filter(this::cutsALink);
-    if (!fabric.baseline().isOnHosts() || (sides.from().size() == 1 && named.isPresent())) {
+    if (MemberHost.in(fabric).isEmpty() || (sides.from().size() == 1 && named.isPresent())) {
       return named;
     }
     return parting(sides, switchesOf(names)).filter(this::cutsALink);

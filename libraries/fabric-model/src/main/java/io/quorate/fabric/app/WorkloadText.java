@@ -33,8 +33,18 @@ public record WorkloadText(String kind, List<String> settings) {
 
   /** A copy in which the setting has this value. */
   public WorkloadText with(String name, String value) {
-    Stream<String> others = settings.stream().filter(each -> !nameOf(each).equals(name));
-    return new WorkloadText(kind, Stream.concat(others, Stream.of(name + "=" + value)).toList());
+    return with(new WorkloadText(kind, List.of(name + "=" + value)));
+  }
+
+  /** A copy with the other's kind, and with its settings in place of those of the same name. */
+  public WorkloadText with(WorkloadText other) {
+    Stream<String> kept = settings.stream().filter(each -> !other.has(nameOf(each)));
+    return new WorkloadText(other.kind, Stream.concat(kept, other.settings.stream()).toList());
+  }
+
+  public WorkloadText without(String name) {
+    return new WorkloadText(
+        kind, settings.stream().filter(each -> !nameOf(each).equals(name)).toList());
   }
 
   static String nameOf(String setting) {

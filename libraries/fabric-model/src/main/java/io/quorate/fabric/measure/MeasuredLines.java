@@ -13,9 +13,11 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** A {@link Measurement} as lines of a summary. A figure that was not measured is left out. */
 public final class MeasuredLines {
@@ -48,6 +50,8 @@ public final class MeasuredLines {
           "sent-late-ns",
           "answers-per-second",
           "latency-ns",
+          "latency-percentiles-ns",
+          "latency-by-host-ns",
           "overloaded",
           "overload",
           "over-time",
@@ -194,7 +198,25 @@ public final class MeasuredLines {
             ms(of.latencyNs(100)),
             ms(of.meanLatencyNs()),
             String.join("; ", notes))
-        .with("latency-ns", latencies());
+        .with("latency-ns", latencies())
+        .with(
+            "latency-percentiles-ns",
+            IntStream.rangeClosed(0, 100).mapToObj(of::latencyNs).toList())
+        .with("latency-by-host-ns", latenciesByHost());
+  }
+
+  private Map<String, Object> latenciesByHost() {
+    Map<String, Object> byHost = new LinkedHashMap<>();
+    of.latenciesByHost()
+        .forEach((host, ns) ->
+            byHost.put(
+                host,
+                object(
+                    "requests", ns.count(),
+                    "p50", ns.percentileNs(50),
+                    "p99", ns.percentileNs(99),
+                    "mean", ns.meanNs())));
+    return byHost;
   }
 
   /** Scripts of earlier releases read this key of every run, so it has zeros without an answer. */

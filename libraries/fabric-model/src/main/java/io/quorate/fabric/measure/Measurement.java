@@ -5,7 +5,10 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.scenario.ClientWait;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -95,6 +98,24 @@ public final class Measurement {
 
   public long meanLatencyNs() {
     return latencies.meanNs();
+  }
+
+  /** The latencies of the served requests of each known client host. */
+  Map<String, Durations> latenciesByHost() {
+    Map<String, LongStream.Builder> latenciesNs = new LinkedHashMap<>();
+    for (RequestTimes service : services) {
+      service.forEach(each -> {
+        if (window.hasRequest(each.plannedNs()) && each.isServed()) {
+          latenciesNs
+              .computeIfAbsent(service.host(each), _ -> LongStream.builder())
+              .add(each.latencyNs());
+        }
+      });
+    }
+    Map<String, Durations> byHost = new TreeMap<>();
+    latenciesNs.forEach((host, ns) -> byHost.put(host, new Durations(ns)));
+    byHost.remove("");
+    return byHost;
   }
 
   /** Refusals do not count. */

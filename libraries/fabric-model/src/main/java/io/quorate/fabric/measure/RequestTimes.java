@@ -165,6 +165,11 @@ final class RequestTimes {
     return workload == null || hosts.isEmpty() ? 0 : process / workload.processesPerClient();
   }
 
+  /** The name of the request's host; empty if it is on no known host. */
+  String host(Request request) {
+    return hosts.isEmpty() ? "" : hosts.get(request.host());
+  }
+
   /** As the timeline names the process; its number if it is on no known host. */
   String client(Request request) {
     Workload workload = load.workload();

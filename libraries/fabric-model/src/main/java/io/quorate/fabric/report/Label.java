@@ -76,6 +76,11 @@ public enum Label {
       "latency",
       "From a measured request's first sending to its first answer. With a rate, from its planned"
           + " time."),
+  MESSAGES(
+      Part.EVERY_RUN,
+      "messages",
+      "In the simulator: what members and servers receive or reply for each answered request,"
+          + " heartbeats included. With a `cost`, the busiest node limits the rate."),
   OVERLOAD(
       Part.EVERY_RUN,
       "overload",

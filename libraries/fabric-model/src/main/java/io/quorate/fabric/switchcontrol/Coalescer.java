@@ -134,6 +134,15 @@ public final class Coalescer {
     handler.accept(from == Ethernet.HEADER_BYTES ? frame : part(frame, from, frame.length));
   }
 
+  /** The number of messages in an untagged frame. */
+  public static int messagesIn(byte[] frame) {
+    int count = 1;
+    for (int to = firstEnd(frame); isFollowed(frame, to); count++) {
+      to = AuthField.messageEnd(frame, to, frame.length);
+    }
+    return count;
+  }
+
   /** Where the frame's first message ends; −1 if it has none. */
   private static int firstEnd(byte[] frame) {
     boolean isPaxos = EtherType.of(Ethernet.type(frame)) != null;

@@ -35,6 +35,9 @@ public final class ProtocolGroup {
   /** Every slot below this one was delivered by some member. */
   long deliveredBelow;
 
+  /** The clients' requests that have reached a member. */
+  long requests;
+
   public ProtocolGroup(Set<Feature> features, Configuration first) {
     this.features = features;
     this.first = first;

@@ -16,6 +16,7 @@ import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.spi.Traceable;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -38,8 +39,10 @@ public final class ProtocolProcess implements MemberProgram {
   /** A client's packet must be this much shorter than the protocol's longest frame. */
   public static final int ROOM_BYTES = 80;
 
-  /** A higher send rate is reported as flooding. */
+  /** A member that sends more in a second, and so many for each request, floods the fabric. */
   private static final int FRAMES_A_SECOND_MAX = 100_000;
+
+  private static final int FRAMES_A_REQUEST_MAX = 32;
 
   private static final long SECOND_NS = 1_000_000_000;
 
@@ -50,9 +53,11 @@ public final class ProtocolProcess implements MemberProgram {
    * @param node the member's node id
    * @param members the group's size
    * @param leader the initial destination of client requests
+   * @param serving the member of each server
    * @param frameBytesMax maximum frame length for the protocol
    */
-  public record Place(int group, int node, int members, int leader, int frameBytesMax) {}
+  public record Place(
+      int group, int node, int members, int leader, List<Integer> serving, int frameBytesMax) {}
 
   private final Place place;
   private final ProtocolGroup group;
@@ -71,6 +76,7 @@ public final class ProtocolProcess implements MemberProgram {
   private long secondNs;
 
   private long framesBefore;
+  private long requestsBefore;
 
   /**
    * @param protocols creates a protocol instance for each start
@@ -204,8 +210,10 @@ public final class ProtocolProcess implements MemberProgram {
 
   private void receive(Envelope envelope) {
     switch (envelope.message()) {
-      case Message.Client(Value value) ->
-          member.protocol.receive(ProtocolNode.CLIENT, Decisions.request(value));
+      case Message.Client(Value value) -> {
+        group.requests++;
+        member.protocol.receive(ProtocolNode.CLIENT, Decisions.request(value));
+      }
       case Message.Accept part -> {
         byte[] message = member.parts.join(part);
         if (message != null) {
@@ -267,7 +275,18 @@ public final class ProtocolProcess implements MemberProgram {
 
     @Override
     public void send(int to, byte[] frame) {
-      check(() -> requireFit(to, frame));
+      multicast(List.of(to), frame);
+    }
+
+    @Override
+    public Set<Integer> serving() {
+      return ascending(place.serving());
+    }
+
+    @Override
+    public void multicast(Collection<Integer> members, byte[] frame) {
+      List<Integer> to = members.stream().distinct().sorted().toList();
+      check(() -> to.forEach(each -> requireFit(each, frame)));
       List<Value> frames = MessageParts.cut(frame, frameBytesMax());
       if (frames.size() > 1) {
         byte[] whole = frame.clone();
@@ -297,26 +316,30 @@ public final class ProtocolProcess implements MemberProgram {
       }
     }
 
-    private void transmit(int to, Value content) {
+    private void transmit(List<Integer> to, Value content) {
       if (clockNs.getAsLong() - secondNs >= SECOND_NS) {
         secondNs = clockNs.getAsLong();
         framesBefore = framesSent;
-      } else if (framesSent - framesBefore >= FRAMES_A_SECOND_MAX) {
+        requestsBefore = group.requests;
+      } else if (framesSent - framesBefore
+          >= FRAMES_A_SECOND_MAX + FRAMES_A_REQUEST_MAX * (group.requests - requestsBefore)) {
         throw new IllegalStateException(
             String.format(
                 Locale.ROOT,
                 "member %s floods the fabric: it has sent %,d frames within a second",
                 place.node(),
-                FRAMES_A_SECOND_MAX));
+                framesSent - framesBefore));
       }
       Message message = nextFrame(content);
       framesSent++;
-      host.sent(to, message);
-      host.emit(
-          PaxosFrame.of(
-              Addressing.ofNode(place.group(), to),
-              Addressing.ofNode(place.group(), place.node()),
-              new Envelope(place.group(), place.node(), 0, message)));
+      for (int each : to) {
+        host.sent(each, message);
+        host.emit(
+            PaxosFrame.of(
+                Addressing.ofNode(place.group(), each),
+                Addressing.ofNode(place.group(), place.node()),
+                new Envelope(place.group(), place.node(), 0, message)));
+      }
     }
 
     @Override

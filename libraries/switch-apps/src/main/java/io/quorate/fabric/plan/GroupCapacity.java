@@ -1,5 +1,6 @@
 package io.quorate.fabric.plan;
 
+import io.quorate.fabric.Costs;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
@@ -14,6 +15,9 @@ public final class GroupCapacity {
 
   /** Syncs in a row before a slot is free: the leader's vote, a follower's, and its delivery. */
   private static final int SYNCS_IN_A_ROUND = 3;
+
+  /** To the leader, to a follower, back, and to the client. */
+  private static final long WAYS_OF_A_REQUEST = 4;
 
   private GroupCapacity() {}
 
@@ -44,8 +48,21 @@ public final class GroupCapacity {
   public static long processingNs(Fabric fabric, int processesPerClient) {
     long hosts = fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).count();
     long messages = fabric.services().stream().mapToLong(e -> e.group().members().size()).sum();
-    long requestNs = messages * fabric.costs().memberNs() + fabric.costs().hostNs();
-    return (hosts * processesPerClient + 1) * requestNs;
+    Costs costs = fabric.costs();
+    long memberNs =
+        fabric.switches().stream()
+            .mapToLong(each -> inAndOutNs(Costs.ofMember(fabric, each)))
+            .max()
+            .orElse(0);
+    long requestNs = messages * memberNs + inAndOutNs(costs.host()) + costs.executeNs();
+    long delayNs =
+        WAYS_OF_A_REQUEST * (fabric.switches().size() + 1) * (costs.hopNs() + costs.linkNs())
+            + costs.clientNs();
+    return (hosts * processesPerClient + 1) * requestNs + delayNs;
+  }
+
+  private static long inAndOutNs(Costs.PerMessage cost) {
+    return cost.receiveNs() + cost.sendNs();
   }
 
   /** Batches form only where requests queue, behind a limit on slots in flight. */

@@ -65,6 +65,7 @@ public final class ControllerSimulation implements ProvidedController {
         List.of(),
         nodes.moments(),
         List.of(),
+        List.of(),
         MeasureOptions.DEFAULT);
   }
 }

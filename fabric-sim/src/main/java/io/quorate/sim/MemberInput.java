@@ -9,34 +9,33 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that wait for the members of one switch, if processing takes time. They are served
+ * The messages that wait for the members of one switch, if processing takes time. They are received
  * in order, and each takes effect when its time is over. Timers do not wait for them.
  */
-final class MemberQueue {
+final class MemberInput {
 
   private record Waiting(int program, Frame message) {}
 
-  final BusyTime busy = new BusyTime();
-
   private final Simulator simulator;
   private final SwitchNode at;
-  private final long costNs;
+  private final Processor processor;
   private final ObjIntConsumer<Frame> member;
-  private final EventTarget onServed = this::served;
+  private final EventTarget onDue = this::due;
 
-  /** The first is being served, unless the switch is paused. */
+  /** The first is being received, unless the switch is paused. */
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  /** When the first message will have been served; −1 while none is being served. */
-  private long servedNs = -1;
+  /** Counts the starts of the process, so that an event of a former one does nothing. */
+  private long start;
 
   private long overflowed;
 
-  /** {@code member} takes each served message, and the number of its program. */
-  MemberQueue(Simulator simulator, SwitchNode at, long costNs, ObjIntConsumer<Frame> member) {
+  /** {@code member} takes each received message, and the number of its program. */
+  MemberInput(
+      Simulator simulator, SwitchNode at, Processor processor, ObjIntConsumer<Frame> member) {
     this.simulator = simulator;
     this.at = at;
-    this.costNs = costNs;
+    this.processor = processor;
     this.member = member;
   }
 
@@ -54,21 +53,26 @@ final class MemberQueue {
     serve();
   }
 
-  /** Begins with the next message, unless one is being served. */
+  /** Begins with the next message, unless one is being received. */
   void serve() {
-    if (servedNs < 0 && !waiting.isEmpty()) {
-      servedNs = busy.spend(simulator.nowNs(), costNs);
-      simulator.at(servedNs, onServed, servedNs, null);
+    if (processor.receivedNs() < 0 && !waiting.isEmpty()) {
+      processor.beginReceiving();
+      simulator.at(processor.receivedNs(), onDue, start, null);
     }
   }
 
-  private void served(long dueNs, @Nullable Object payload) {
-    if (dueNs != servedNs) {
+  private void due(long ofStart, @Nullable Object payload) {
+    if (ofStart != start) {
       return;
     }
-    servedNs = -1;
+    if (processor.receivedNs() > simulator.nowNs()) {
+      simulator.at(processor.receivedNs(), onDue, start, null);
+      return;
+    }
+    processor.endReceiving();
     if (at.isRunning()) {
       Waiting first = waiting.remove();
+      processor.received++;
       serve();
       member.accept(first.message(), first.program());
     }
@@ -78,7 +82,7 @@ final class MemberQueue {
   int clear() {
     int lost = waiting.size();
     waiting.clear();
-    servedNs = -1;
+    start++;
     return lost;
   }
 
