@@ -189,16 +189,22 @@ def _launcher() -> str:
     return shutil.which("quorate") or "quorate"
 
 
+# The options for which a number means seconds.
+_TIMES = ("budget", "duration", "election_timeout", "interval", "link_delay", "step_timeout", "warm_up")
+
+
 def _arguments(options: dict[str, Any]) -> Iterator[str]:
     for name, value in options.items():
         flag = "--" + name.replace("_", "-")
         if value is True:
             yield flag
+        elif name == "set" and isinstance(value, (list, tuple)):
+            yield from (f"{flag}={each}" for each in value)
         elif isinstance(value, (list, tuple)):
             yield flag + "=" + ",".join(map(str, value))
         elif value is not None and value is not False:
-            seconds = name in ("duration", "budget", "election_timeout") and isinstance(value, (int, float))
-            yield f"{flag}={round(value * 1000)}ms" if seconds else f"{flag}={value}"
+            seconds = name in _TIMES and isinstance(value, (int, float))
+            yield f"{flag}={round(value * 1e6)}us" if seconds else f"{flag}={value}"
 
 
 def _failure(process: "subprocess.Popen[bytes]", errors: IO[bytes]) -> AttachError:

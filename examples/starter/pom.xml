@@ -12,6 +12,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- jqwik's reports then name the parameters of a property. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>
+    <!-- A short trial ends before Java's optimizing compiler pays. Remove this for trials of minutes. -->
+    <argLine>-XX:TieredStopAtLevel=1</argLine>
   </properties>
 
   <dependencies>
@@ -54,8 +56,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.7.0</version>
         <configuration>
-          <!-- A short trial ends before Java's optimizing compiler pays. Remove this for trials of minutes. -->
-          <argLine>-XX:TieredStopAtLevel=1</argLine>
           <includes>
             <include>**/*Test.java</include>
             <include>**/*Properties.java</include>

@@ -202,7 +202,7 @@ final class LiveVerbIT {
       assertThat(Math.min(p50sMs.get(point), p50sMs.get(point + 3)))
           .isGreaterThan(ofLinksMs.get(point));
     }
-    assertThat(sweep.field("measured")).matches("cost: \\{link: \\S+, client: \\S+}");
+    assertThat(sweep.field("measured")).matches("cost: \\{member: 10us, .*(link|client): .*}");
     assertThat(SweepTables.read(root.resolve("sweep/points.csv")).subList(0, 3))
         .extracting(row -> row.get("fitted"))
         .containsExactly("false", "true", "true");

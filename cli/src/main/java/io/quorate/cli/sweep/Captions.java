@@ -55,8 +55,8 @@ final class Captions {
     }
     Stream.of("execute", "hop", "link", "client")
         .forEach(each -> parts.add(each + " " + times(runs, each)));
-    String kind = results.fit.delays() == null ? "Simulated" : "Fitted";
-    return runs.isEmpty() ? "" : " %s costs: %s.".formatted(kind, String.join("; ", parts));
+    String fitted = results.fit.delays() == null ? "" : " The last two are fitted.";
+    return runs.isEmpty() ? "" : " Simulated costs: %s.%s".formatted(String.join("; ", parts), fitted);
   }
 
   private static String times(List<JsonObject> runs, String cost) {

@@ -1,6 +1,7 @@
 package io.quorate.cli.sweep;
 
 import io.quorate.base.file.Units;
+import io.quorate.fabric.Costs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,13 +29,7 @@ public record Fit(@Nullable Delays delays, List<Grid.Point> points, List<String>
   private static final double MS = 1e6;
 
   /** What a real network adds to the latencies of its links: on each link, and once. */
-  public record Delays(long linkNs, long clientNs) {
-
-    /** The value of a fabric file's key {@code cost}. */
-    String yaml() {
-      return "{link: %s, client: %s}".formatted(Units.time(linkNs), Units.time(clientNs));
-    }
-  }
+  public record Delays(long linkNs, long clientNs) {}
 
   /** By how much a live p50 exceeds the simulated one, and how many links a request passes. */
   private record Gap(double ns, double links) {}
@@ -87,7 +82,7 @@ public record Fit(@Nullable Delays delays, List<Grid.Point> points, List<String>
 
   private static Fit failed(Sample run) {
     String note =
-        "the predictions have the file's costs, since a run for the fit gave no latency: ";
+        "the predictions have only the file's costs, since a run for the fit gave no latency: ";
     return new Fit(null, List.of(), List.of(note + run.command()));
   }
 
@@ -110,8 +105,17 @@ public record Fit(@Nullable Delays delays, List<Grid.Point> points, List<String>
     return new Fit(delays, points, List.of(note));
   }
 
-  /** The line for a fabric file; empty if there is none. */
-  String line() {
-    return delays == null ? "" : "cost: " + delays.yaml();
+  /** The file's costs with the delays, as a line for that file; empty if there are no delays. */
+  String line(Costs given) {
+    return delays == null
+        ? ""
+        : new Costs(
+                given.member(),
+                given.host(),
+                given.executeNs(),
+                given.hopNs(),
+                delays.linkNs,
+                delays.clientNs)
+            .yaml();
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a point of a sweep into a command line. The sweep runs the very line that it prints. */
@@ -145,7 +146,7 @@ public final class PointCommands {
   }
 
   private Object essence(Grid.Point point) {
-    return List.of(setUp(point), experiment.curve(point).others(), Workload.parse(workload(point)));
+    return List.of(Set.copyOf(setUp(point)), experiment.curve(point).others(), Workload.parse(workload(point)));
   }
 
   private String workload(Grid.Point point) {
@@ -169,17 +170,20 @@ public final class PointCommands {
    * The simulated run that predicts a run on a real network. Mininet has no fabric file, so there
    * the prediction reads the two files that the run has saved.
    *
-   * @param costs take the place of the file's; null to keep those
+   * @param delays are added to the file's costs; null for none
    */
   public PlannedRun predicting(
-      PlannedRun run, Path savedFabric, Path savedFaults, Fit.@Nullable Delays costs) {
+      PlannedRun run, Path savedFabric, Path savedFaults, Fit.@Nullable Delays delays) {
     List<String> words = new ArrayList<>(List.of("run"));
     words.add(driver == Driver.MININET ? savedFabric.toString() : fabric());
-    add(words, "--set", costs == null ? null : "cost=" + costs.yaml());
     if (driver == Driver.MININET) {
       add(words, "--faults", savedFaults.toString());
     } else {
       words.addAll(setUp(run.point()));
+    }
+    if (delays != null) {
+      add(words, "--set", "cost.link=" + Units.time(delays.linkNs()));
+      add(words, "--set", "cost.client=" + Units.time(delays.clientNs()));
     }
     words.addAll(load(run.point(), run.seed()));
     return new PlannedRun(run.point(), Driver.SIMULATOR, run.seed(), words);

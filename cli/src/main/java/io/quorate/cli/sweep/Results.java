@@ -1,5 +1,6 @@
 package io.quorate.cli.sweep;
 
+import io.quorate.fabric.Costs;
 import io.quorate.fabric.Fabric;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -78,6 +79,11 @@ public final class Results {
     return points.stream()
         .filter(each -> each.driver() != measured.driver() && each.point().equals(measured.point()))
         .findFirst();
+  }
+
+  /** The costs of the predictions, as a line for a fabric file; empty without a fit. */
+  String costLine() {
+    return fit.line(fabric == null ? Costs.NONE : fabric.costs());
   }
 
   boolean isFitted(PointResult point) {

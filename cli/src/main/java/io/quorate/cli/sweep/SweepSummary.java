@@ -37,8 +37,8 @@ public record SweepSummary(
       }
       text.append(line("run it again", failed.command()));
     }
-    if (!results.fit.line().isEmpty()) {
-      text.append(line("measured", results.fit.line()));
+    if (!results.costLine().isEmpty()) {
+      text.append(line("measured", results.costLine()));
     }
     text.append(line("verdict", results.verdictText()));
     if (hasFiles) {
@@ -65,8 +65,8 @@ public record SweepSummary(
       object.put("resume-command", resumeCommand);
     }
     object.put("notes", Notes.of(results));
-    if (!results.fit.line().isEmpty()) {
-      object.put("measured-cost", results.fit.line());
+    if (!results.costLine().isEmpty()) {
+      object.put("measured-cost", results.costLine());
     }
     object.put("points", results.points().stream().map(this::json).toList());
     return JsonText.writeIndented(object) + "\n";

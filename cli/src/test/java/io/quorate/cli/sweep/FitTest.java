@@ -3,6 +3,7 @@ package io.quorate.cli.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.json.JsonText;
+import io.quorate.fabric.Costs;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,21 +32,23 @@ final class FitTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "9100, 17900, '{link: 100us, client: 300us}'",
-    "9000, 16500, '{link: 0s, client: 750us}'",
-    "8400, 18000, '{link: 100us, client: 0s}'",
-    "7000, 15000, '{link: 0s, client: 0s}'"
-  })
-  void itFindsBothDelaysAndNoNegativeOne(long nearUs, long farUs, String costs) {
-    assertThat(fit(run(nearUs), run(farUs)).line()).isEqualTo("cost: " + costs);
+  @CsvSource({"9100, 17900, 100, 300", "9000, 16500, 0, 750", "8400, 18000, 100, 0", "7000, 15000, 0, 0"})
+  void itFindsBothDelaysAndNoNegativeOne(long nearUs, long farUs, long linkUs, long clientUs) {
+    assertThat(fit(run(nearUs), run(farUs)).delays())
+        .isEqualTo(new Fit.Delays(linkUs * 1_000, clientUs * 1_000));
+  }
+
+  @Test
+  void itsLineKeepsTheCostsOfTheFile() {
+    assertThat(fit(run(9_100), run(17_900)).line(new Costs(1_000, 2_000)))
+        .isEqualTo("cost: {member: 1us, host: 2us, link: 100us, client: 300us}");
   }
 
   @Test
   void aFailedRunGivesNoCosts() {
     Fit fit = fit(run(9_000), run(17_000, Sample.Verdict.VIOLATION));
 
-    assertThat(fit.line()).isEmpty();
+    assertThat(fit.delays()).isNull();
     assertThat(fit.notes()).singleElement().asString().endsWith("again");
   }
 

@@ -54,7 +54,8 @@ final class CostAndBaselineStoriesTest {
     Ran costly = run(star(PACKETS + "cost: {member: 10us, host: 20us}"), "clients=1", 5, "");
     assertThat(costly.summary()).contains("10us to receive in a switch, 20us to receive on a host");
     assertThat(SimulatedReport.of(costly.scenario, costly.result).json())
-        .containsIgnoringWhitespaces("\"cost-ns\": {\"member\": 10000, \"member-send\": 0, \"host\": 20000,");
+        .containsIgnoringWhitespaces(
+            "\"cost-ns\": {\"member\": 10000, \"member-send\": 0, \"host\": 20000,");
   }
 
   @ParameterizedTest
@@ -82,7 +83,8 @@ final class CostAndBaselineStoriesTest {
     Fabric fabric = StarNetwork.of(3, VOLATILE + ", batch: 1", STATE_MACHINE + cost);
 
     assertThat(run(fabric, "clients=20", 200, "").summary())
-        .containsPattern("6\\.\\d for a request; the busiest node, T1, receives 3.[01] and sends 3.[01]")
+        .containsPattern(
+            "6\\.\\d for a request; the busiest node, T1, receives 3.[01] and sends 3.[01]")
         .contains("busy 100% of the time");
   }
 

@@ -116,7 +116,7 @@ public record Costs(
   }
 
   /** The line of a fabric file. */
-  String yaml() {
+  public String yaml() {
     return "%s: {member: %s, host: %s%s%s%s%s}"
         .formatted(
             KEY,
