@@ -12,8 +12,6 @@ service: {delivery: packets}
 
 paxos:
   members: [h1, h2, h3, h4, h5, h6, h7, h8, h9]
-  durability: volatile
-  batch: 1
 
 switches: [core, R1, R2, R3, R4, R5, R6, R7, R8, R9]
 

@@ -128,9 +128,9 @@ final class ExperimentsTest {
     for (int at = 0; at < ratios.size(); at++) {
       assertThat(ratios.get(at)).isCloseTo(ofPaper.get(at), withinPercentage(15));
     }
-    assertNear(ratios, 5.0, 1.0, 0.91, 0.80); // As in the manual.
+    assertNear(ratios, 5.0, 1.0, 0.91, 0.79); // As in the manual.
     assertNear(rates(8, "NOPaxos"), 250_000, 250_000, 250_000, 250_000);
-    assertNear(rates(8, "Paxos").subList(1, 4), 50_000, 35_714, 27_778);
+    assertNear(rates(8, "Paxos"), 83_333, 50_000, 35_714, 27_778);
   }
 
   private List<Double> rates(int figure, String name) throws IOException {

@@ -90,7 +90,8 @@ final class RightAnswersTest {
   }
 
   private static SetUp paxos(String... settings) {
-    return new SetUp("Paxos " + List.of(settings), fabric(text(), settings), null);
+    String text = text().replace("\npaxos:\n", "\npaxos:\n  durability: volatile\n  batch: 1\n");
+    return new SetUp("Paxos " + List.of(settings), fabric(text, settings), null);
   }
 
   private static SetUp unreplicated(String... settings) {

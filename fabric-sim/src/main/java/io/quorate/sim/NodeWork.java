@@ -1,7 +1,7 @@
 package io.quorate.sim;
 
 /**
- * The messages of a member or a server during a whole run, and the time that they took.
+ * The messages of a member or a server until the last answer of a run, and the time that they took.
  *
  * @param replies of the sent messages, those to clients
  */

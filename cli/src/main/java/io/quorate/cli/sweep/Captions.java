@@ -56,7 +56,9 @@ final class Captions {
     Stream.of("execute", "hop", "link", "client")
         .forEach(each -> parts.add(each + " " + times(runs, each)));
     String fitted = results.fit.delays() == null ? "" : " The last two are fitted.";
-    return runs.isEmpty() ? "" : " Simulated costs: %s.%s".formatted(String.join("; ", parts), fitted);
+    return runs.isEmpty()
+        ? ""
+        : " Simulated costs: %s.%s".formatted(String.join("; ", parts), fitted);
   }
 
   private static String times(List<JsonObject> runs, String cost) {

@@ -1,6 +1,5 @@
 package io.quorate.cli.sweep;
 
-import io.quorate.base.file.Units;
 import io.quorate.fabric.Costs;
 import java.util.ArrayList;
 import java.util.List;

@@ -146,7 +146,10 @@ public final class PointCommands {
   }
 
   private Object essence(Grid.Point point) {
-    return List.of(Set.copyOf(setUp(point)), experiment.curve(point).others(), Workload.parse(workload(point)));
+    return List.of(
+        Set.copyOf(setUp(point)),
+        experiment.curve(point).others(),
+        Workload.parse(workload(point)));
   }
 
   private String workload(Grid.Point point) {

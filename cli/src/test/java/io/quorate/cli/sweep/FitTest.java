@@ -32,7 +32,12 @@ final class FitTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"9100, 17900, 100, 300", "9000, 16500, 0, 750", "8400, 18000, 100, 0", "7000, 15000, 0, 0"})
+  @CsvSource({
+    "9100, 17900, 100, 300",
+    "9000, 16500, 0, 750",
+    "8400, 18000, 100, 0",
+    "7000, 15000, 0, 0"
+  })
   void itFindsBothDelaysAndNoNegativeOne(long nearUs, long farUs, long linkUs, long clientUs) {
     assertThat(fit(run(nearUs), run(farUs)).delays())
         .isEqualTo(new Fit.Delays(linkUs * 1_000, clientUs * 1_000));

@@ -4,6 +4,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.sim.NodeWork;
 import io.quorate.sim.ProtocolReaders;
 import io.quorate.sim.Simulator;
 import io.quorate.sim.hosts.ClockedHosts;
@@ -35,6 +36,10 @@ final class PaxosRun implements Simulation {
   private static final long RECOVERY_FRAMES_MAX = 50_000;
 
   private final RunContext context;
+
+  /** Until the last answer, and so without the heartbeats of the later checks. */
+  private List<NodeWork> work = List.of();
+
   private long drainedNs;
   private long caughtUpNs;
   private long repeatedNs;
@@ -121,6 +126,7 @@ final class PaxosRun implements Simulation {
       }
     }
     drainedNs = context.simulator.nowNs();
+    work = context.fabric.work();
     clients().forEach(ClientProcesses::hush); // Stops retries that cannot succeed.
     awaitClosing(loop, patienceNs);
     awaitTimers(loop);
@@ -313,7 +319,7 @@ final class PaxosRun implements Simulation {
   public RunResult result(Budget budget) {
     context.realServers().forEach(RealCopies::requireStarted);
     context.deliverWrongReply();
-    return new RunEvaluator(context, drainedNs, caughtUpNs).judge(budget);
+    return new RunEvaluator(context, drainedNs, caughtUpNs).judge(budget, work);
   }
 
   @Override

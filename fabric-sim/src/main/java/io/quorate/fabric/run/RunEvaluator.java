@@ -11,6 +11,7 @@ import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.paxos.Counters;
+import io.quorate.sim.NodeWork;
 import io.quorate.sim.ProtocolReaders;
 import io.quorate.sim.SimulatedInstance;
 import io.quorate.sim.SimulatedLosses;
@@ -47,7 +48,7 @@ final class RunEvaluator {
    *
    * @param budget for the check of the history
    */
-  RunResult judge(Budget budget) {
+  RunResult judge(Budget budget, List<NodeWork> work) {
     List<ServiceVerdict> verdicts =
         context.serviceRuns.stream().map(each -> judge(each, budget)).toList();
     Map<Figure, Long> figures = figures(verdicts);
@@ -63,7 +64,7 @@ final class RunEvaluator {
         troubles(),
         context.faults.moments(),
         context.sampling == null ? List.of() : context.sampling.finish(),
-        context.fabric.work(),
+        work,
         MeasureOptions.DEFAULT);
   }
 

@@ -33,7 +33,7 @@ public interface ProtocolNode {
 
   /**
    * As {@link #send} to each of these members, but it costs this member only one send. Each copy
-   * may be lost by itself.
+   * may be lost by itself, and a copy to this member is received like any other.
    */
   default void multicast(Collection<Integer> to, byte[] frame) {
     to.forEach(each -> send(each, frame));
@@ -41,7 +41,7 @@ public interface ProtocolNode {
 
   /**
    * The members that have a server, in ascending order. These must decide every request. Any other
-   * member may decide nothing at all, as a sequencer does.
+   * member, such as a sequencer, need not decide anything.
    */
   default Set<Integer> serving() {
     return firstVoters();
@@ -66,8 +66,9 @@ public interface ProtocolNode {
   void decided(long slot, byte[] request);
 
   /**
-   * Sets the member to which this switch sends client requests. Initially it is the leader named in
-   * the fabric file.
+   * Sets the member to which this member's switch sends client requests. A member that names itself
+   * also gets the requests of the switches that are no members. At first they all go to the leader
+   * named in the fabric file.
    */
   void follow(int leader);
 

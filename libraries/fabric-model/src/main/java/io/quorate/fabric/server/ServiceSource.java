@@ -129,6 +129,10 @@ public record ServiceSource(String service, @Nullable String model) {
         throw BadFile.whole(
             subject, "there is no file or directory " + (each.isEmpty() ? "\"\"" : each), advice);
       }
+      if (each.endsWith(".java")) {
+        throw BadFile.whole(
+            subject, each + " is a source file", "compile it, and name the directory or the jar");
+      }
       path.add(file);
     }
     return path;
