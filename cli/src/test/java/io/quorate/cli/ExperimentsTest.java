@@ -66,7 +66,7 @@ final class ExperimentsTest {
   }
 
   private static String nameOf(Map<String, String> row) {
-    return row.getOrDefault("curve", row.get("baseline"));
+    return row.getOrDefault("curve", row.getOrDefault("baseline", ""));
   }
 
   private static void assertNear(List<Double> figures, double... expected) {

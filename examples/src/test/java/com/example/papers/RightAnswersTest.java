@@ -28,8 +28,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -45,7 +47,7 @@ final class RightAnswersTest {
   private static final String EXECUTE = "cost.execute=20us";
   private static final String ALL = "paxos.members=[core,h1,h2,h3,h4,h5,h6,h7,h8,h9]";
 
-  record SetUp(String name, Fabric fabric, Supplier<OrderingProtocol> protocol) {
+  record SetUp(String name, Fabric fabric, @Nullable Supplier<OrderingProtocol> protocol) {
     @Override
     public String toString() {
       return name;
@@ -153,7 +155,7 @@ final class RightAnswersTest {
   @ParameterizedTest
   @FieldSource("PAPERS")
   void eachSurvivesAllFaultsButRestarts(SetUp paper) {
-    Trial trial = Trial.protocol(paper.protocol).on(paper.fabric).withoutRestarts();
+    Trial trial = Trial.protocol(Objects.requireNonNull(paper.protocol)).on(paper.fabric).withoutRestarts();
 
     assertThat(trial.runs(Integer.getInteger("papers.runs", 8)).check().faults()).isPositive();
   }

@@ -69,7 +69,11 @@ final class MemberOutput {
       return false;
     }
     processor.replies++;
-    return executeNs == 0 && processor.cost.sendNs() == 0 ? isLater(frame, 1) : replies.add(frame);
+    if (executeNs == 0 && processor.cost.sendNs() == 0) {
+      return isLater(frame, 1);
+    }
+    replies.add(frame);
+    return true;
   }
 
   /** A protocol numbers its sendings, so only the copies of a multicast are that much alike. */
