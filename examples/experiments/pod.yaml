@@ -3,6 +3,7 @@
 #   c1 --10us-- E --100us-- C --100us-- T1, T2, T3 --50us-- h1, h2, h3
 #
 # The costs are assumptions. Switches and hosts get the same cost, because they run the same code.
+# The queues hold a frame of each client: after a lost proposal, all waiting replies leave at once.
 
 fabric: pod
 
@@ -18,13 +19,13 @@ paxos:
 switches: [E, C, T1, T2, T3]
 
 hosts:
-  - {client: c1, on: E, latency: 10us, bandwidth: 10Gbit/s}
+  - {client: c1, on: E, latency: 10us, bandwidth: 10Gbit/s, queue: 4096}
   - {service-host: h1, on: T1, latency: 50us, bandwidth: 10Gbit/s}
   - {service-host: h2, on: T2, latency: 50us, bandwidth: 10Gbit/s}
   - {service-host: h3, on: T3, latency: 50us, bandwidth: 10Gbit/s}
 
 links:
-  - {between: [E, C], latency: 100us}
-  - {between: [C, T1], latency: 100us}
-  - {between: [C, T2], latency: 100us}
-  - {between: [C, T3], latency: 100us}
+  - {between: [E, C], latency: 100us, queue: 4096}
+  - {between: [C, T1], latency: 100us, queue: 4096}
+  - {between: [C, T2], latency: 100us, queue: 4096}
+  - {between: [C, T3], latency: 100us, queue: 4096}

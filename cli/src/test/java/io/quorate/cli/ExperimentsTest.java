@@ -200,7 +200,8 @@ final class ExperimentsTest {
         run(name, words, "points.csv").stream()
             .collect(
                 groupingBy(
-                    row -> nameOf(row) + " " + row.get(varied),
+                    row ->
+                        nameOf(row) + " " + row.getOrDefault(varied + "-percent", row.get(varied)),
                     mapping(row -> SweepTables.figure(row, "answers-per-second"), toList())));
 
     assertThat(curves)

@@ -62,7 +62,8 @@ final class LivePagesIT {
       succeed(
           "live run "
               + POD
-              + " --workload kv:reads=0,think=5ms --faults crash.yaml --duration 3s --out run");
+              + " --set service.delivery=packets --workload kv:reads=0,think=5ms"
+              + " --faults crash.yaml --duration 3s --out run");
       succeed("view run --out page.html");
       JsonObject summary = JsonText.read(root.resolve("run/live.json"));
 

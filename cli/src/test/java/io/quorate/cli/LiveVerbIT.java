@@ -274,14 +274,14 @@ final class LiveVerbIT {
           "no second run began",
           () ->
               !sweep.isAlive()
-                  || (UncheckedIo.get(() -> Files.readString(said)).contains("run 2 of")
+                  || (UncheckedIo.get(() -> Files.readString(said)).contains("run 2 of 1800")
                       && Files.exists(fabric)));
     } finally {
       sweep.destroy();
     }
 
     assertThat(sweep.waitFor()).as(Files.readString(said)).isEqualTo(143);
-    assertThat(said).content().contains("the finished runs are in", "interrupted: " + FABRIC);
+    assertThat(said).content().contains("run the rest", "interrupted: " + FABRIC);
     assertThat(SweepTables.read(root.resolve("sweep/runs.csv")))
         .isNotEmpty()
         .allMatch(row -> "fine".equals(row.get("verdict")));

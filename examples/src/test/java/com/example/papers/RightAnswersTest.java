@@ -155,7 +155,8 @@ final class RightAnswersTest {
   @ParameterizedTest
   @FieldSource("PAPERS")
   void eachSurvivesAllFaultsButRestarts(SetUp paper) {
-    Trial trial = Trial.protocol(Objects.requireNonNull(paper.protocol)).on(paper.fabric).withoutRestarts();
+    Trial trial =
+        Trial.protocol(Objects.requireNonNull(paper.protocol)).on(paper.fabric).withoutRestarts();
 
     assertThat(trial.runs(Integer.getInteger("papers.runs", 8)).check().faults()).isPositive();
   }
