@@ -129,6 +129,7 @@ final class ExperimentsTest {
       assertThat(ratios.get(at)).isCloseTo(ofPaper.get(at), withinPercentage(15));
     }
     assertNear(ratios, 5.0, 1.0, 0.91, 0.79); // As in the manual.
+    assertNear(rates(7, "Paxos"), 50_000, 50_000, 50_000, 50_000);
     assertNear(rates(8, "NOPaxos"), 250_000, 250_000, 250_000, 250_000);
     assertNear(rates(8, "Paxos"), 83_333, 50_000, 35_714, 27_778);
   }
