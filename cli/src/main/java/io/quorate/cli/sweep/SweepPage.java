@@ -25,6 +25,7 @@ final class SweepPage {
       code > span { display: inline-block }
       .failed { color: #b00020; font-weight: bold }
       @media (max-width: 60em) { table { font-size: 12px } th, td { padding: .2em .4em } }
+      @media (max-width: 45em) { table { font-size: 10px } th, td { padding: .2em } }
       """;
 
   private SweepPage() {}
