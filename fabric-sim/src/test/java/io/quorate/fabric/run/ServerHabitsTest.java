@@ -281,7 +281,9 @@ final class ServerHabitsTest {
     assertThat(unanswered)
         .as("a connection breaks with its edge, and with it the write that was under way")
         .hasSize(workload.equals("redis") ? WRITERS : 0)
-        .allMatch(each -> each.call().f().equals("put") && each.invokedNs() <= 250_000_000);
+        .allMatch(each -> each.call().f().equals("put"))
+        .as("the reset arrives as soon as the link is back")
+        .allMatch(each -> each.returnedNs() >= 260_000_000 && each.returnedNs() < 260_100_000);
     assertThat(run.verdict())
         .as("each acknowledged write is read back")
         .isInstanceOf(Verdict.Valid.class);
