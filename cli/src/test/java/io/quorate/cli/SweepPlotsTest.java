@@ -43,18 +43,21 @@ final class SweepPlotsTest {
       delimiter = '|',
       textBlock =
           """
-          switches,hosts --vary cost.member=1us,10us --set cost.host=37us | 1us or 10us at a switch, and 37us at a host.
-          switches,hosts --vary clients=1 --set cost.member=0us           | no time at a switch, and 10us at a host.
-          switches,hosts --vary clients=1 --set cost.host=0us             | 10us at a switch, and 10us at a host.
-          switches,unreplicated --vary clients=1 --set service.delivery=packets | 10us at a switch, and 10us at a server.
-          switches --vary cost.host=0us,5us --set service.delivery=packets | 10us at a switch, and no time or 5us at a server.
-          switches --vary cost.member=1us,2us,3us,4us,5us                 | from 1us to 5us at a switch.
+          switches,hosts --vary cost.member=1us,10us --set cost.host=37us | 1us or 10us, send 0; on a host, receive 37us
+          switches,hosts --vary clients=1 --set cost.member=0us           | 0, send 0; on a host, receive 10us
+          switches,hosts --vary clients=1 --set cost.host=0us             | 10us, send 0; on a host, receive 10us
+          switches,unreplicated --vary clients=1 --set service.delivery=packets | 10us, send 0; on a host, receive 10us
+          switches --vary cost.host=0us,5us --set service.delivery=packets | 10us, send 0; on a host, receive 0 or 5us
+          switches --vary cost.member=1us,2us,3us,4us,5us                 | from 1us to 5us
           """)
   void eachPlotNamesEveryCost(String options, String costs) throws IOException {
     var _ = sweep(POD + "--duration 20ms --interval 5ms --baseline " + options);
 
     for (String plot : List.of("throughput", "latency", "p99", "over-time")) {
-      assertThat(words(plot)).contains("A simulated message takes " + costs);
+      assertThat(words(plot))
+          .contains(
+              "Simulated costs: in a switch, receive %s, send 0; execute 0; hop 0; link 0; client 0."
+                  .formatted(costs));
     }
   }
 
