@@ -80,6 +80,7 @@ public final class LiveTable {
     rows.put("default", () -> shipped("wan-three", MANY_CLIENTS));
     rows.put("hosts", this::hosts);
     rows.put("kernel", this::kernel);
+    rows.put("fast-path", this::fastPath);
     rows.put("durable", this::durable);
     rows.put("packets", this::packets);
     rows.put("nine", this::nineHosts);
@@ -247,6 +248,10 @@ public final class LiveTable {
   private void hosts() {
     compare(Setup.VOLATILE, contenders.onHosts());
     compare(contenders.inSwitches(Setup.VOLATILE), contenders.unreplicatedMachine());
+  }
+
+  private void fastPath() {
+    compare(Setup.VOLATILE, contenders.inSwitches(Setup.VOLATILE, "--no-fast-path"));
   }
 
   /** What is left without the fast path, or without any XDP; and the fast path's share. */
