@@ -18,7 +18,7 @@ final class MemberInput {
 
   private final Simulator simulator;
   private final SwitchNode at;
-  private final Processor processor;
+  private final Cpu cpu;
   private final ObjIntConsumer<Frame> member;
   private final EventTarget onDue = this::due;
 
@@ -31,11 +31,10 @@ final class MemberInput {
   private long overflowed;
 
   /** {@code member} takes each received message, and the number of its program. */
-  MemberInput(
-      Simulator simulator, SwitchNode at, Processor processor, ObjIntConsumer<Frame> member) {
+  MemberInput(Simulator simulator, SwitchNode at, Cpu cpu, ObjIntConsumer<Frame> member) {
     this.simulator = simulator;
     this.at = at;
-    this.processor = processor;
+    this.cpu = cpu;
     this.member = member;
   }
 
@@ -55,9 +54,9 @@ final class MemberInput {
 
   /** Begins with the next message, unless one is being received. */
   void serve() {
-    if (processor.receivedNs() < 0 && !waiting.isEmpty()) {
-      processor.beginReceiving();
-      simulator.at(processor.receivedNs(), onDue, start, null);
+    if (cpu.receivedNs() < 0 && !waiting.isEmpty()) {
+      cpu.beginReceiving();
+      simulator.at(cpu.receivedNs(), onDue, start, null);
     }
   }
 
@@ -65,14 +64,14 @@ final class MemberInput {
     if (ofStart != start) {
       return;
     }
-    if (processor.receivedNs() > simulator.nowNs()) {
-      simulator.at(processor.receivedNs(), onDue, start, null);
+    if (cpu.receivedNs() > simulator.nowNs()) {
+      simulator.at(cpu.receivedNs(), onDue, start, null);
       return;
     }
-    processor.endReceiving();
+    cpu.endReceiving();
     if (at.isRunning()) {
       Waiting first = waiting.remove();
-      processor.received++;
+      cpu.received++;
       serve();
       member.accept(first.message(), first.program());
     }

@@ -21,7 +21,7 @@ final class MemberOutput {
   private static final int ADDRESS_BYTES = 6;
 
   private final Simulator simulator;
-  private final Processor processor;
+  private final Cpu cpu;
   private final long executeNs;
   private final Function<byte[], SimulatedInstance> senders;
   private final Consumer<byte[]> port;
@@ -42,12 +42,12 @@ final class MemberOutput {
    */
   MemberOutput(
       Simulator simulator,
-      Processor processor,
+      Cpu cpu,
       long executeNs,
       Function<byte[], SimulatedInstance> senders,
       Consumer<byte[]> port) {
     this.simulator = simulator;
-    this.processor = processor;
+    this.cpu = cpu;
     this.executeNs = executeNs;
     this.senders = senders;
     this.port = port;
@@ -68,8 +68,8 @@ final class MemberOutput {
     if (!sender.hasMachine()) {
       return false;
     }
-    processor.replies++;
-    if (executeNs == 0 && processor.cost.sendNs() == 0) {
+    cpu.replies++;
+    if (executeNs == 0 && cpu.cost.sendNs() == 0) {
       return isLater(frame, 1);
     }
     replies.add(frame);
@@ -82,8 +82,8 @@ final class MemberOutput {
   }
 
   private boolean isLater(byte[] frame, int sends) {
-    processor.sent += sends;
-    long leavesNs = processor.spend(sends * processor.cost.sendNs());
+    cpu.sent += sends;
+    long leavesNs = cpu.spend(sends * cpu.cost.sendNs());
     boolean isLater = leavesNs > simulator.nowNs();
     if (isLater) {
       simulator.at(leavesNs, onSent, start, frame);
@@ -96,11 +96,11 @@ final class MemberOutput {
     if (executeNs > 0) {
       long before = executions;
       executions = instances.stream().mapToLong(SimulatedInstance::executions).sum();
-      var _ = processor.spend(Math.max(0, executions - before) * executeNs);
+      var _ = cpu.spend(Math.max(0, executions - before) * executeNs);
     }
     for (byte[] each : replies) {
-      processor.sent++;
-      simulator.at(processor.spend(processor.cost.sendNs()), onSent, start, each);
+      cpu.sent++;
+      simulator.at(cpu.spend(cpu.cost.sendNs()), onSent, start, each);
     }
     replies.clear();
   }

@@ -22,9 +22,8 @@ final class PlacedCosts {
         lane.delayNs += role == Host.Role.CLIENT ? costs.clientNs() : 0;
         if (role == Host.Role.SERVICE) {
           boolean isShared = MemberHost.sharesProcessor(fabric, node.description(), cable.link());
-          Processor processor =
-              isShared ? node.process().processor : new Processor(simulator, costs.host());
-          host.work = new ServerWork(processor, isShared, costs.executeNs());
+          Cpu cpu = isShared ? node.process().cpu : new Cpu(simulator, costs.host());
+          host.work = new ServerWork(cpu, isShared, costs.executeNs());
         }
       }
     }

@@ -136,7 +136,7 @@ public final class ServedPort implements DatagramHandler {
     this.port = port;
     this.servers = servers;
     this.server = servers.get();
-    if (work.processor().cost.sendNs() > 0) {
+    if (work.cpu().cost.sendNs() > 0) {
       slowDown(0);
     }
   }
@@ -179,7 +179,7 @@ public final class ServedPort implements DatagramHandler {
     }
     if (busySocket != socket) {
       busySocket = socket;
-      simulator.at(work.processor().spend(work.requestNs()), this::costSpent, socket, null);
+      simulator.at(work.cpu().spend(work.requestNs()), this::costSpent, socket, null);
     }
     return false;
   }
@@ -241,11 +241,10 @@ public final class ServedPort implements DatagramHandler {
 
   /** From now on each datagram of a reply takes this much longer than the cost of sending. */
   public void slowDown(long datagramNs) {
-    Processor processor = work.processor();
+    Cpu cpu = work.cpu();
     pace =
         action ->
-            simulator.after(
-                processor.spend(processor.cost.sendNs()) - simulator.nowNs() + datagramNs, action);
+            simulator.after(cpu.spend(cpu.cost.sendNs()) - simulator.nowNs() + datagramNs, action);
   }
 
   /** Ends the server or, when the last such fault ends, starts an empty one. */
@@ -307,7 +306,7 @@ public final class ServedPort implements DatagramHandler {
 
   /** How long the cost of datagrams has kept the server busy without a break. */
   public long busyNs() {
-    return work.processor().unbrokenNs();
+    return work.cpu().unbrokenNs();
   }
 
   public boolean isBeingImaged() {

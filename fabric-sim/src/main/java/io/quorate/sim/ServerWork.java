@@ -7,27 +7,27 @@ import io.quorate.fabric.Costs;
  *
  * @param isShared true if a member has the same processor, and has received the requests already
  */
-record ServerWork(Processor processor, boolean isShared, long executeNs) {
+record ServerWork(Cpu cpu, boolean isShared, long executeNs) {
 
   static ServerWork free(Simulator simulator) {
-    return new ServerWork(new Processor(simulator, Costs.PerMessage.FREE), false, 0);
+    return new ServerWork(new Cpu(simulator, Costs.PerMessage.FREE), false, 0);
   }
 
   /** From the start on a request until its reply is ready. */
   long requestNs() {
-    return (isShared ? 0 : processor.cost.receiveNs()) + executeNs;
+    return (isShared ? 0 : cpu.cost.receiveNs()) + executeNs;
   }
 
   boolean isFree() {
-    return executeNs == 0 && processor.cost.equals(Costs.PerMessage.FREE);
+    return executeNs == 0 && cpu.cost.equals(Costs.PerMessage.FREE);
   }
 
   void countRequest() {
-    processor.received += isShared ? 0 : 1;
+    cpu.received += isShared ? 0 : 1;
   }
 
   void countReply() {
-    processor.sent++;
-    processor.replies++;
+    cpu.sent++;
+    cpu.replies++;
   }
 }

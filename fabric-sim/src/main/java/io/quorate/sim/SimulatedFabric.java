@@ -347,10 +347,10 @@ public final class SimulatedFabric {
   /** What each member and each server with a processor of its own has done, if anything. */
   public List<NodeWork> work() {
     return Stream.concat(
-            switches.values().stream().map(each -> each.process().processor.work(each.name())),
+            switches.values().stream().map(each -> each.process().cpu.work(each.name())),
             hosts.values().stream()
                 .filter(each -> !each.work.isShared())
-                .map(each -> each.work.processor().work(each.name())))
+                .map(each -> each.work.cpu().work(each.name())))
         .filter(each -> each.received() + each.sent() > 0)
         .toList();
   }

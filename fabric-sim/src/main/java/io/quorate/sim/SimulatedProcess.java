@@ -37,7 +37,7 @@ final class SimulatedProcess implements SwitchTurn.Driver {
   /** In service order. */
   final List<SimulatedInstance> instances = new ArrayList<>();
 
-  final Processor processor;
+  final Cpu cpu;
   final MemberInput input;
 
   private final MemberOutput output;
@@ -80,10 +80,10 @@ final class SimulatedProcess implements SwitchTurn.Driver {
                 inject(length == frame.length ? frame : Arrays.copyOf(frame, length)));
     this.turn = new SwitchTurn(fabric, port, this);
     long executeNs = fabric.costs().executeNs();
-    this.processor = new Processor(simulator, Costs.ofMember(fabric, at.description()));
-    this.takesTime = executeNs > 0 || !processor.cost.equals(Costs.PerMessage.FREE);
-    this.input = new MemberInput(simulator, at, processor, this::served);
-    this.output = new MemberOutput(simulator, processor, executeNs, this::instanceOf, this::left);
+    this.cpu = new Cpu(simulator, Costs.ofMember(fabric, at.description()));
+    this.takesTime = executeNs > 0 || !cpu.cost.equals(Costs.PerMessage.FREE);
+    this.input = new MemberInput(simulator, at, cpu, this::served);
+    this.output = new MemberOutput(simulator, cpu, executeNs, this::instanceOf, this::left);
     for (SimulatedInstance.Assignment each : assignments) {
       instances.add(new SimulatedInstance(simulator, at, this, plane, each));
       turn.put(each.serviceIndex(), instances.getLast().logic());
@@ -104,7 +104,7 @@ final class SimulatedProcess implements SwitchTurn.Driver {
         input.add(program, frame);
         return Verdict.STOP;
       }
-      processor.received += Coalescer.messagesIn(frame.bytes());
+      cpu.received += Coalescer.messagesIn(frame.bytes());
     }
     return take(instance, program, frame);
   }
@@ -125,7 +125,7 @@ final class SimulatedProcess implements SwitchTurn.Driver {
 
   /** The process has ended. Returns how many received messages are lost with it. */
   int clear() {
-    processor.clear();
+    cpu.clear();
     output.clear();
     return input.clear();
   }

@@ -279,7 +279,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   /** How long the cost of messages has kept the switch's members busy without a break. */
   public long busyNs() {
-    return process == null ? 0 : process.processor.unbrokenNs();
+    return process == null ? 0 : process.cpu.unbrokenNs();
   }
 
   /** Messages that found the queue of the switch's members full. */

@@ -6,7 +6,7 @@ import io.quorate.fabric.Costs;
  * The time of a member, of a server, or of both on one host. It does one thing at a time, and
  * finishes what one message has caused before it goes on with receiving the next.
  */
-final class Processor {
+final class Cpu {
 
   final Costs.PerMessage cost;
 
@@ -30,7 +30,7 @@ final class Processor {
   /** When the message that is being received takes effect; −1 if there is none. */
   private long receivedNs = -1;
 
-  Processor(Simulator simulator, Costs.PerMessage cost) {
+  Cpu(Simulator simulator, Costs.PerMessage cost) {
     this.simulator = simulator;
     this.cost = cost;
   }
