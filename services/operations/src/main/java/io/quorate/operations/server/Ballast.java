@@ -42,6 +42,7 @@ final class Ballast {
   private final Path file;
   private long freeUntilNs = System.nanoTime();
   private String failure = "";
+  private boolean canReserve = true;
 
   private Ballast(Deployment live) {
     this.live = live;
@@ -57,9 +58,33 @@ final class Ballast {
   /** Empty until the servers' process has looked at the disk, and while a restart has the room. */
   static Optional<String> warning(Deployment live) {
     File file = new DataFiles(live.runDirectory()).path(Holdings.BALLAST).toFile();
+    if (!file.exists() || file.length() > 0) {
+      return Optional.empty();
+    }
+    boolean fits = room(live, logBytes(live), largestFolderBytes(live)).ballastBytes() > 0;
     return Optional.of(
-            "warning: no room is set aside for a restart, which needs a copy of the files for each member and host; enlarge the disk")
-        .filter(_ -> file.exists() && file.length() == 0);
+        "warning: no room is set aside for a restart, which needs a copy of the files for each member and host; "
+            + (fits
+                ? "this file system does not reserve room, so watch its free space"
+                : "enlarge the disk"));
+  }
+
+  /**
+   * Lengthens the file to so many bytes of real blocks. If the file system makes a sparse file
+   * instead, as ZFS does, the file is left empty, and the result is false.
+   */
+  static boolean reserve(Shell shell, Path file, long bytes) throws IOException {
+    shell.run("fallocate", "-l", Long.toString(bytes), file.toString());
+    String usage = shell.run("du", "--block-size=1", file.toString());
+    boolean isReserved = Long.parseLong(usage.substring(0, usage.indexOf('\t'))) >= bytes;
+    if (!isReserved) {
+      Files.write(file, new byte[0]);
+    }
+    return isReserved;
+  }
+
+  private static long logBytes(Deployment live) {
+    return DataFiles.bytes(RunFile.SWITCHES.in(live.runDirectory()));
   }
 
   synchronized void setFree(boolean isFree) throws IOException {
@@ -78,7 +103,7 @@ final class Ballast {
         dueNs = begunNs + MEASURING_PARTS * (System.nanoTime() - begunNs);
       }
       try {
-        adjust(DataFiles.bytes(RunFile.SWITCHES.in(live.runDirectory())), filesBytes);
+        adjust(logBytes(live), filesBytes);
         failure = "";
       } catch (IOException | TopologyException e) {
         if (!failure.equals(e.getMessage())) {
@@ -135,8 +160,8 @@ final class Ballast {
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       channel.truncate(wanted);
     }
-    if (wanted - held >= GROWTH_BYTES_MIN) {
-      new Shell(live.runDirectory()).run("fallocate", "-l", Long.toString(wanted), file.toString());
+    if (canReserve && wanted - held >= GROWTH_BYTES_MIN) {
+      canReserve = reserve(new Shell(live.runDirectory()), file, wanted);
     }
   }
 }
