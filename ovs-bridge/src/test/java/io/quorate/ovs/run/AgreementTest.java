@@ -10,6 +10,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.plan.FlowPlan;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
@@ -23,6 +24,7 @@ import io.quorate.ovs.Live;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.record.Input;
 import io.quorate.ovs.record.InputLogReader;
+import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.RunFile;
@@ -75,9 +77,8 @@ final class AgreementTest {
   @Test
   void withTheFastPathTheEntriesAndTheSlotsAreTheSame() throws IOException {
     try (TestFabric standing = new TestFabric(CALM, LinkMode.EMULATED)) {
-      Comparison found = compare(standing);
+      Comparison found = compare(standing, true);
 
-      assertThat(LiveRunDirectory.usedFastPath(standing.lastRun())).isTrue();
       assertThat(found.differences()).isEmpty();
       assertThat(found.slots()).isEqualTo(REQUESTS);
     }
@@ -162,15 +163,15 @@ final class AgreementTest {
 
   private Comparison compare(String fabric) throws IOException {
     try (TestFabric standing = withoutFastPath(fabric)) {
-      Comparison found = compare(standing);
-      assertThat(LiveRunDirectory.usedFastPath(standing.lastRun())).isFalse();
-      return found;
+      return compare(standing, false);
     }
   }
 
-  private Comparison compare(TestFabric standing) throws IOException {
+  private Comparison compare(TestFabric standing, boolean usesFastPath) throws IOException {
     LiveResult live = standing.run(DURATION, FaultSchedule.NONE, WORKLOAD);
     assertThat(live.outcome()).isEqualTo(RunOutcome.FINE);
+    assertThat(live.figures().get(Label.FAST_PATH.word()))
+        .startsWith(usesFastPath ? FastPathStatus.USED : "none");
     Path simulated = directory.resolve("simulated");
     Scenario scenario =
         new Scenario(
@@ -182,7 +183,6 @@ final class AgreementTest {
     try (RunDirectory run = RunDirectory.create(simulated, scenario)) {
       run.finish(Run.execute(scenario, run.outputs(), status -> {}, Budget.of(Patience.LIMIT)));
     }
-    Path real = standing.lastRun();
-    return Comparison.of(simulated, real, !LiveRunDirectory.usedFastPath(real));
+    return Comparison.of(simulated, standing.lastRun(), !usesFastPath);
   }
 }
