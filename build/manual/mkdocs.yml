@@ -21,7 +21,6 @@ nav:
       - Overview: README.md
       - In brief: start/quorate.md
       - How it works: start/how-it-works.md
-      - start/tour.md
       - start/tutorial.md
       - start/sample-runs.md
       - start/libraries.md
@@ -100,6 +99,9 @@ nav:
       - reference/commands.md
       - reference/keys.md
       - reference/summary.md
+      - reference/results.md
+      - reference/levels.md
+      - reference/scopes.md
       - reference/javadoc.md
       - reference/planted-bugs.md
       - reference/replica-host.md

@@ -54,9 +54,8 @@ class Pages(Case):
             else:
                 self.assertIn(line, printed)
 
-    def test_tour(self):
+    def test_doctor(self):
         self.type(block("run/doctor.md", "doctor"))
-        self.assertRegex(self.type(block("start/tour.md", "sudo")), r"history +linearizable")
 
     def test_live_fabrics(self):
         page = "run/live.md"

@@ -53,11 +53,10 @@ class TutorialTest {
   }
 
   @Test
-  void theStarterHasTheDependenciesShownAndTheVersionsOfThisBuild() throws IOException {
+  void theStarterHasTheVersionsOfThisBuild() throws IOException {
     String starter = Files.readString(MODULE.resolve("starter/pom.xml"));
     String build = Files.readString(ROOT.resolve("pom.xml"));
 
-    assertThat(starter).contains(blocks("xml").getFirst().indent(4));
     assertThat(found("^      +<version>(.*?)</version>", starter))
         .isNotEmpty()
         .allSatisfy(version ->

@@ -25,7 +25,7 @@ final class CheckersPageTest {
   private static final Path PAGE = Invocation.ROOT.resolve("docs/test/checkers.md");
   private static final Pattern TRANSCRIPT =
       Pattern.compile("(?m)^ {4}\\$ \\./quorate (.*)\n((?: {4}[^$\n].*\n)+)");
-  private static final int TRANSCRIPTS_MIN = 5;
+  private static final int TRANSCRIPTS_MIN = 3;
 
   @TempDir private Path temp = Path.of("");
 

@@ -169,7 +169,7 @@ final class CollectVerbTest {
 
   @Test
   void theManualExplainsEveryCount() throws IOException {
-    String manual = Files.readString(Invocation.ROOT.resolve("docs/files/sampling.md"));
+    String manual = Files.readString(Invocation.ROOT.resolve("docs/reference/results.md"));
     assertThat(Statistic.values()).allMatch(each -> manual.contains("`" + each.word() + "`"));
   }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The table of scopes in {@code docs/test/explore.md}. */
+/** The table of scopes in {@code docs/reference/scopes.md}. */
 final class ExploredScopesTest {
   private static final Pattern ROW =
       Pattern.compile(
@@ -26,7 +26,7 @@ final class ExploredScopesTest {
   record Row(String scope, List<String> situations, long states) {}
 
   static List<Row> rows() throws IOException {
-    return ROW.matcher(Files.readString(Invocation.ROOT.resolve("docs/test/explore.md")))
+    return ROW.matcher(Files.readString(Invocation.ROOT.resolve("docs/reference/scopes.md")))
         .results()
         .map(row -> new Row(row.group(1), List.of(row.group(2).split(", ")), number(row.group(3))))
         .toList();

@@ -125,12 +125,7 @@ final class ManualExamplesTest {
     saveFiles(page("test/runs.md"));
 
     recordSeed(folder.resolve("clocks.yaml"), "docs/test/runs.md");
-    recordSeed(
-        ShrinkVerbTest.CLOCKS,
-        ShrinkVerbTest.CLOCKS,
-        "docs/start/tour.md",
-        "docs/test/explain.md",
-        "build/site");
+    recordSeed(ShrinkVerbTest.CLOCKS, ShrinkVerbTest.CLOCKS, "build/site");
   }
 
   private static void recordSeed(Object faults, String... files) {

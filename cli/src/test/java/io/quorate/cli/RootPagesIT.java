@@ -12,7 +12,7 @@ final class RootPagesIT extends BesideMininet {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "tour",
+        "doctor",
         "live_fabrics",
         "a_fabric_on_disk",
         "keyed_frames",

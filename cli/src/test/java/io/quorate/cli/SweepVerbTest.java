@@ -260,7 +260,7 @@ final class SweepVerbTest {
   @Test
   void theManualNamesEveryColumn() throws IOException {
     var _ = sweep(POD + " --baseline switches --interval 10ms");
-    String manual = Files.readString(Invocation.ROOT.resolve("docs/test/experiments.md"));
+    String manual = Files.readString(Invocation.ROOT.resolve("docs/reference/results.md"));
 
     for (String file : List.of("runs.csv", "points.csv", "over-time.csv")) {
       assertThat(table(file).getFirst().keySet())

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each level forbids what the table in docs/test/checkers.md says, and nothing else: each anomaly
- * is planted in a history that has no graver one, which is judged at every level.
+ * Each level forbids what the table in docs/reference/levels.md says, and nothing else: each
+ * anomaly is planted in a history that has no graver one, which is judged at every level.
  */
 class LevelTableTest {
   private static final Budget AMPLE = Budget.of(Duration.ofMinutes(1));
@@ -237,7 +237,7 @@ class LevelTableTest {
   private static List<String[]> rows() throws IOException {
     Path root = Path.of(Objects.requireNonNullElse(System.getProperty("quorate.root"), ".."));
     Set<String> levels = new HashSet<>(Level.names());
-    return Files.readAllLines(root.resolve("docs/test/checkers.md")).stream()
+    return Files.readAllLines(root.resolve("docs/reference/levels.md")).stream()
         .filter(line -> line.startsWith("| `"))
         .map(line -> line.split("\\|"))
         .filter(cells -> cells.length == CELLS && levels.contains(words(cells[1]).getFirst()))

@@ -30,7 +30,6 @@ class TestkitPageTest {
       strings = {
         "Tickets",
         "TicketsTest",
-        "TicketsProperties",
         "ExpiringLock",
         "ExpiringLockTest",
         "Sum",

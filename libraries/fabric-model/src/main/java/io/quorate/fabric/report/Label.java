@@ -201,8 +201,8 @@ public enum Label {
   CLOCKS(
       Part.LIVE,
       "clocks",
-      "The error with which [the machines' clocks](../run/machines.md#a-runs-clocks) were"
-          + " measured."),
+      "The error with which [the machines' clocks]"
+          + "(../internals/live-runs.md#clocks-of-several-machines) were measured."),
   OUTCOME(Part.LIVE, "outcome", "Printed only if there is no verdict."),
   SIMULATE_IT(
       Part.LIVE,
