@@ -123,7 +123,7 @@ final class AgreementTest {
       Patience.until("S3 gets no late JOIN", () -> joinsOfNodeOne(inputs).size() > joins.size());
 
       assertThat(standing.processes.status("S3").instance(0).trusts()).isEqualTo(1);
-      Comparison found = compare(standing);
+      Comparison found = compare(standing, false);
 
       assertThat(found.differences()).isEmpty();
       assertThat(found.beatsEqual()).isTrue();
