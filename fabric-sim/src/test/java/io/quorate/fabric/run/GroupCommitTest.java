@@ -3,6 +3,7 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fixture.Recorded;
 import java.util.Locale;
@@ -19,7 +20,7 @@ final class GroupCommitTest {
 
   private static final double NS_PER_MS = 1e6;
 
-  private static RunResult under(String fabric, int clients) {
+  private static RunResult under(Fabric fabric, int clients) {
     return scenario(fabric)
         .asking("clients=" + clients + ",think=0,keys=200")
         .lasting("0.25s")
@@ -31,8 +32,8 @@ final class GroupCommitTest {
   }
 
   private static String row(int clients) {
-    RunResult durable = under("wan-three-kv", clients);
-    RunResult nothingKept = under("wan-three-volatile", clients);
+    RunResult durable = under(TestFabrics.shipped("wan-three-kv"), clients);
+    RunResult nothingKept = under(TestFabrics.shipped("wan-three-volatile"), clients);
     return String.format(
         Locale.ROOT,
         "| %d | %.1f | %.2f ms | %.2f ms |\n",
@@ -45,8 +46,10 @@ final class GroupCommitTest {
   @Tag("long")
   @Test
   void theBusierAMemberTheMoreRecordsShareASync() {
-    double alone = recordsInASync(under("wan-three-kv", 1));
-    double crowd = recordsInASync(under("wan-three-kv", 40));
+    // In a batch, many requests would share one record.
+    Fabric unbatched = TestFabrics.changed("wan-three-kv", "paxos:\n", "paxos:\n  batch: 1\n");
+    double alone = recordsInASync(under(unbatched, 1));
+    double crowd = recordsInASync(under(unbatched, 40));
 
     assertThat(alone).as("a vote, and the delivery before it").isLessThan(2);
     assertThat(crowd).isGreaterThan(5 * alone);

@@ -26,12 +26,11 @@ class MomentStoriesTest {
     return times.getFirst();
   }
 
-  private static RunResult crashUntilS2Leads(long seed) {
+  private static Story crashUntilS2Leads(long seed) {
     return scenario("wan-three")
         .seed(seed)
         .at("when slot 40 is decided + 1ms", "crash: S1", "until: S2 first leads + 3ms")
-        .at("when crash S1 ends", "pause: S3", "for: 2ms")
-        .isFine();
+        .at("when crash S1 ends", "pause: S3", "for: 2ms");
   }
 
   @Tag("long")
@@ -39,11 +38,12 @@ class MomentStoriesTest {
   void aFaultBeginsWhenASlotIsDecidedAndEndsWhenTheNextLeaderLeads() {
     RunResult run =
         crashUntilS2Leads(
-            Seeds.first(
-                "S2 is the next leader",
-                seed ->
-                    crashUntilS2Leads(seed).moments().stream()
-                        .anyMatch(each -> each.moment().describe().equals("S2 first leads"))));
+                Seeds.first(
+                    "S2 is the next leader",
+                    seed ->
+                        crashUntilS2Leads(seed).run().moments().stream()
+                            .anyMatch(each -> each.moment().describe().equals("S2 first leads"))))
+            .isFine();
 
     long crashNs = timeNs(run, "slot 40 is decided") + MS;
     assertThat(timeNs(run, "crash S1 begins")).isEqualTo(crashNs);
