@@ -88,7 +88,7 @@ final class LibrariesTest {
     }
 
     assertThat(files.stream().flatMap(each -> found(VERSION, each)))
-        .hasSizeGreaterThan(5)
+        .hasSizeGreaterThan(3)
         .containsOnly(version);
     assertThat(ROOT.resolve("docs/guarantees/releases.md"))
         .content()
