@@ -16,7 +16,9 @@ import io.quorate.sim.explore.GroupSettings.Feature;
 import java.util.List;
 import java.util.Locale;
 
-/** The scopes in the table of {@code docs/test/explore.md}. Together they reach every situation. */
+/**
+ * The scopes in the table of {@code docs/reference/scopes.md}. Together they reach every situation.
+ */
 public enum NamedScope {
   DURABLE(scope(1, 1).with(LOSS, 1).with(CRASH, 1)),
   ELECTION(scope(1, 2).with(Feature.ALL_VOTES)),

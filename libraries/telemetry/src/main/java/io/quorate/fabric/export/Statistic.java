@@ -2,7 +2,7 @@ package io.quorate.fabric.export;
 
 import java.util.Locale;
 
-/** What a collector counts besides traffic; docs/files/sampling.md explains each. */
+/** What a collector counts besides traffic; docs/reference/results.md explains each. */
 public enum Statistic {
   DATAGRAMS,
   MALFORMED("datagrams that are damaged or not sFlow, NetFlow or IPFIX were ignored"),

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * A request of a simulated client, whose text form {@code docs/files/workload.md} describes.
+ * A request of a simulated client, whose text form {@code docs/reference/results.md} describes.
  *
  * @param isWatch whether it asks for the events of the command's range, from its revision on
  */
