@@ -283,8 +283,9 @@ class InAScript(Case):
             first.kill()
             first.wait()
             self.count_on("h2")
-            counts += [run.ask("h1", "0", timeout=60) for _ in range(3)]
+            # One host of two is no majority, so an earlier request would get no reply.
             await_that(lambda: "h2 is in step again" in command("live", "status").stdout)
+            counts += [run.ask("h1", "0", timeout=60) for _ in range(3)]
         self.assertEqual(counts, ["1", "2", "3", "4", "5", "6"])
         self.assertRegex(" ".join(run.verdict.violations), "^hosts: .*h2")
         self.assertRegex(run.verdict.summary, r"hosts +2 received 6 packets, all the same")
