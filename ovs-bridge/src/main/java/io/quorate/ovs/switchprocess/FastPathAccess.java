@@ -28,7 +28,9 @@ record FastPathAccess(@Nullable KernelProgram program, int serviceIndex, String 
       if (SwitchInstance.mayUseFastPath(service, switchName, options.hosts().isDeterministic())) {
         obstacle = obstacle(site, service, options);
         if (obstacle.isEmpty()) {
-          return attach(site, switchName, index, !options.hosts().isDeterministic());
+          // On shared switches, the process may not enter the hosts' namespaces to watch them.
+          boolean mayFeed = !options.hosts().isDeterministic() && !site.isShared();
+          return attach(site, switchName, index, mayFeed);
         }
       }
     }
