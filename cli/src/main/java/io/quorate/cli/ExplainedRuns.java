@@ -1,10 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.base.file.BadFile;
-import io.quorate.base.file.TextFile;
-import io.quorate.base.file.YamlFile;
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.run.OtherVersionsRun;
 import io.quorate.fabric.run.Outputs;
@@ -18,7 +15,6 @@ import java.nio.file.Path;
 
 /** Opens runs for {@code explain} and {@code view}, with the faults that their failures need. */
 final class ExplainedRuns {
-  private static final String SCENARIO = "scenario.yaml";
 
   private ExplainedRuns() {}
 
@@ -26,24 +22,14 @@ final class ExplainedRuns {
   static SavedRun open(Path directory) {
     SavedRun run = SavedRun.open(directory);
     try {
-      if (run.neededFaults() == null && run.outcome().equals("violation") && needsNoUserCode(run)) {
-        repeat(run, RunDirectory.read(directory));
+      if (run.neededFaults() == null && run.outcome().equals("violation") && !run.isLive()) {
+        // Looking at a run must not execute classes that its files name.
+        RunDirectory.readWithoutCode(directory).ifPresent(recorded -> repeat(run, recorded));
       }
     } catch (BadFile | OtherVersionsRun cannotBeRepeated) {
       // The summary then says that it is not known which faults are needed.
     }
     return run;
-  }
-
-  /** Looking at a run must not execute classes that its files name. */
-  private static boolean needsNoUserCode(SavedRun run) {
-    Fabric fabric = run.fabric();
-    return !run.isLive()
-        && fabric != null
-        && fabric.apps().apps().stream().allMatch(app -> app.jar() == null)
-        && run.has(SCENARIO)
-        && YamlFile.parse(TextFile.read(run.file(SCENARIO))).table("a scenario").keySet().stream()
-            .noneMatch(key -> key.replaceAll("\\P{L}", "").equalsIgnoreCase("service"));
   }
 
   private static void repeat(SavedRun run, RunDirectory.Recorded recorded) {

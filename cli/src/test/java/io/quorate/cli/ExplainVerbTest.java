@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
+import io.quorate.spi.OrderingProtocol;
+import io.quorate.spi.ProtocolNode;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +85,36 @@ final class ExplainVerbTest {
     Files.writeString(run.resolve("scenario.yaml"), "Service: NoSuchClass\n", APPEND);
 
     assertThat(Invocation.of("explain", run).out()).contains("It is not known which of the faults");
+  }
+
+  @Tag("slow")
+  @Test
+  void aProtocolThatARunNamesIsNotExecuted() throws URISyntaxException {
+    Path run = temp.resolve("run");
+    String protocol = SweepVerbTest.source(Throwing.class);
+    Invocation ran =
+        Invocation.of("run", "wan-three", "--protocol", protocol, "--duration=20ms", "--out", run);
+    assertThat(ran.exitCode()).as(ran.err()).isEqualTo(ExitCode.VIOLATION);
+    assertThat(Throwing.STARTS.getAndSet(0)).isPositive();
+
+    assertThat(Invocation.of("explain", run).out()).contains("no request is welcome");
+    assertThat(Invocation.of("view", run, "--out", temp.resolve("run.html")).exitCode()).isZero();
+    assertThat(Throwing.STARTS).hasValue(0);
+  }
+
+  /** Counts its starts, and fails at the first request. */
+  public static final class Throwing implements OrderingProtocol {
+    static final AtomicInteger STARTS = new AtomicInteger();
+
+    @Override
+    public void start(ProtocolNode node, List<byte[]> saved) {
+      STARTS.incrementAndGet();
+    }
+
+    @Override
+    public void receive(int from, byte[] frame) {
+      throw new IllegalStateException("no request is welcome");
+    }
   }
 
   @Test

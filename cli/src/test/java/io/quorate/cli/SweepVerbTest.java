@@ -84,7 +84,7 @@ final class SweepVerbTest {
     return SweepTables.read(out().resolve(name));
   }
 
-  private static String source(Class<?> protocol) throws URISyntaxException {
+  static String source(Class<?> protocol) throws URISyntaxException {
     return Path.of(protocol.getProtectionDomain().getCodeSource().getLocation().toURI())
         + ":"
         + protocol.getName();

@@ -256,7 +256,7 @@ public final class NodeScenarios {
         throw BadFile.whole(
             file.toString(),
             "\"" + each.describe() + "\" does not apply to nodes",
-            "remove it; docs/test/testkit.md lists their faults");
+            "remove it; the Javadoc of NodeTrial lists their faults");
       }
     }
     return schedule;

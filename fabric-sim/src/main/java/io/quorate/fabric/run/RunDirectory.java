@@ -1,5 +1,8 @@
 package io.quorate.fabric.run;
 
+import java.util.stream.Stream;
+import java.util.Optional;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.base.disk.StagedDirectory;
 import io.quorate.base.file.BadFile;
 import io.quorate.base.file.Entry;
@@ -280,6 +283,27 @@ public final class RunDirectory implements AutoCloseable {
    */
   public static Recorded read(Path directory) {
     return read(directory, null);
+  }
+
+  /** As above, but empty if reading or repeating the run would execute code that its files name. */
+  public static Optional<Recorded> readWithoutCode(Path directory) {
+    check(directory);
+    if (ScenarioFile.namesCode(YamlFile.parse(TextFile.read(directory.resolve(SCENARIO))))) {
+      return Optional.empty();
+    }
+    return Optional.of(read(directory)).filter(recorded -> !namesJar(recorded.scenario()));
+  }
+
+  private static boolean namesJar(Scenario scenario) {
+    Stream<Fabric> reloaded =
+        scenario.faults().faults().stream()
+            .flatMap(each ->
+                each.fault() instanceof Fault.Reload(Fabric changed)
+                    ? Stream.of(changed)
+                    : Stream.empty());
+    return Stream.concat(Stream.of(scenario.fabric()), reloaded)
+        .flatMap(fabric -> fabric.apps().apps().stream())
+        .anyMatch(app -> app.jar() != null);
   }
 
   /**

@@ -98,6 +98,12 @@ final class ScenarioFile {
     return ns == null ? "" : key + ": " + Units.time(ns) + "\n";
   }
 
+  /** True if {@link #read} would load classes, or needs those of a program. */
+  static boolean namesCode(Entry root) {
+    Fields fields = root.fields("a scenario", KEYS);
+    return fields.has(SERVICE) || fields.has(PROTOCOL);
+  }
+
   /** How the recorded run was measured. */
   static MeasureOptions measureOptions(Entry root) {
     Fields fields = root.fields("a scenario", KEYS);
