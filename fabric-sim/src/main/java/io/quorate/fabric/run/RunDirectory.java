@@ -1,8 +1,5 @@
 package io.quorate.fabric.run;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import io.quorate.fabric.fault.Fault;
 import io.quorate.base.disk.StagedDirectory;
 import io.quorate.base.file.BadFile;
 import io.quorate.base.file.Entry;
@@ -14,6 +11,7 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.fabric.export.DatagramSink;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.PlayedFaults;
 import io.quorate.fabric.measure.RequestsFile;
@@ -32,6 +30,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
