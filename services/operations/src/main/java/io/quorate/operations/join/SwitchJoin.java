@@ -80,10 +80,11 @@ public final class SwitchJoin {
       throw new OperationFailure(
           "there is no " + socket + "; start Open vSwitch, or name another --ovs-rundir");
     }
-    String version = setting("next_cfg");
     String name = first(options.name(), setting(NAME), run("uname", "-n").strip());
     String bridge = first(options.bridge(), setting(BRIDGE), "br-int");
     String tunnelIp = first(options.tunnelIp(), setting(TUNNEL_IP));
+    String before = settings(bridge);
+    boolean frees = options.acceptsLoss() && !get("Bridge", bridge, STORE).equals("any");
     String datapath = configureBridge(bridge, options.datapath(), !name.equals(setting(NAME)));
     if (options.acceptsLoss()) {
       add("set", "Bridge", bridge, STORE + "=any");
@@ -107,7 +108,22 @@ public final class SwitchJoin {
       }
     }
     List<String> controllers = vsctl("get-controller", bridge).lines().toList();
-    return new Joined(name, bridge, tunnelIp, controllers, !version.equals(setting("next_cfg")));
+    return new Joined(
+        name, bridge, tunnelIp, controllers, frees || !before.equals(settings(bridge)));
+  }
+
+  /** What a join writes, and no controller does. A controller may be changing other columns. */
+  private String settings(String bridge) {
+    return vsctl(
+        """
+        --columns=external_ids,manager_options,ssl list Open_vSwitch
+        -- --if-exists --columns=controller,fail_mode,other_config,protocols list Bridge %s
+        -- --if-exists --columns=type,options list Interface %s
+        -- --columns=max_backoff list Controller
+        -- --columns=max_backoff list Manager\
+        """
+            .formatted(bridge, TUNNEL)
+            .split("\\s+", -1));
   }
 
   /** OVN programs its bridge through the management socket, so flows alone show a user too. */

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixture.DummyOvs;
 import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.SystemPrograms;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +53,26 @@ class SwitchJoinTest {
       String name, String datapath, String tunnelIp, List<JoinOptions.Peer> peers) {
     JoinOptions options = new JoinOptions(name, "", datapath, tunnelIp, peers, null, false);
     return SwitchJoin.run(new Shell(directory), List.of(), directory, options);
+  }
+
+  @Test
+  void aChangeByAControllerMeanwhileIsNotReportedAsItsOwn() throws IOException {
+    var _ = join("s1", "dummy", "10.0.0.1", peers());
+    SystemPrograms usual = SystemPrograms.ofThisProcess();
+    Path folder = Files.createDirectory(directory.resolve("bin"));
+    Path besideAController =
+        Files.writeString(
+            folder.resolve("ovs-vsctl"),
+            """
+            #!/bin/sh
+            '%1$s' "$1" set Bridge br-int external_ids:quorate-store=$$ && exec '%1$s' "$@"
+            """
+                .formatted(usual.demand("ovs-vsctl")));
+    Files.setPosixFilePermissions(besideAController, PosixFilePermissions.fromString("rwx------"));
+    Shell shell = new Shell(directory, new SystemPrograms(folder + ":" + usual.path()));
+    JoinOptions options = new JoinOptions("s1", "", "dummy", "10.0.0.1", peers(), null, false);
+
+    assertThat(SwitchJoin.run(shell, List.of(), directory, options).changed()).isFalse();
   }
 
   @Test
