@@ -97,7 +97,7 @@ final class ExplainVerbTest {
     assertThat(ran.exitCode()).as(ran.err()).isEqualTo(ExitCode.VIOLATION);
     assertThat(Throwing.STARTS.getAndSet(0)).isPositive();
 
-    assertThat(Invocation.of("explain", run).out()).contains("no request is welcome");
+    assertThat(Invocation.of("explain", run).out()).contains("IllegalStateException");
     assertThat(Invocation.of("view", run, "--out", temp.resolve("run.html")).exitCode()).isZero();
     assertThat(Throwing.STARTS).hasValue(0);
   }
