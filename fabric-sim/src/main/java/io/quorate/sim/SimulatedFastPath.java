@@ -284,6 +284,11 @@ final class SimulatedFastPath implements LoadedProgram, InterpretedProgram.Kerne
   }
 
   @Override
+  public boolean mayFeed() {
+    return true;
+  }
+
+  @Override
   public int interfaceTo(Host host) {
     return SWITCH_INTERFACE + 1 + hosts.indexOf(host);
   }

@@ -292,8 +292,8 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     boolean isDeterministic = hosts != null && hosts.deterministic() != null;
     if (assignment.mayLoadProgram()
         && setup.protocol() == null
-        && SwitchInstance.mayUseFastPath(fabric, name(), isDeterministic)
-        && SwitchInstance.fastPathObstacle(fabric, isDeterministic).isEmpty()) {
+        && SwitchInstance.mayUseFastPath(fabric, name(), !isDeterministic)
+        && SwitchInstance.fastPathObstacle(fabric, !isDeterministic).isEmpty()) {
       ByteBuffer memory = programMemory == null ? SimulatedFastPath.newMemory() : programMemory;
       programMemory = memory;
       ToLongFunction<Host> sockets =

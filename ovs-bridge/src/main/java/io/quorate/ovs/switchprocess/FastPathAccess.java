@@ -22,14 +22,14 @@ record FastPathAccess(@Nullable KernelProgram program, int serviceIndex, String 
   /** Call it with privileges. */
   static FastPathAccess open(Deployment site, String switchName, LaunchOptions options) {
     List<Fabric> services = site.fabric().perService();
+    // On shared switches, the process may not enter the hosts' namespaces to watch them.
+    boolean mayFeed = !options.hosts().isDeterministic() && !site.isShared();
     String obstacle = "";
     for (int index = 0; index < services.size(); index++) {
       Fabric service = services.get(index);
-      if (SwitchInstance.mayUseFastPath(service, switchName, options.hosts().isDeterministic())) {
-        obstacle = obstacle(site, service, options);
+      if (SwitchInstance.mayUseFastPath(service, switchName, mayFeed)) {
+        obstacle = obstacle(site, service, options, mayFeed);
         if (obstacle.isEmpty()) {
-          // On shared switches, the process may not enter the hosts' namespaces to watch them.
-          boolean mayFeed = !options.hosts().isDeterministic() && !site.isShared();
           return attach(site, switchName, index, mayFeed);
         }
       }
@@ -37,8 +37,9 @@ record FastPathAccess(@Nullable KernelProgram program, int serviceIndex, String 
     return new FastPathAccess(null, -1, obstacle);
   }
 
-  private static String obstacle(Deployment site, Fabric service, LaunchOptions options) {
-    String ofFabric = SwitchInstance.fastPathObstacle(service, options.hosts().isDeterministic());
+  private static String obstacle(
+      Deployment site, Fabric service, LaunchOptions options, boolean mayFeed) {
+    String ofFabric = SwitchInstance.fastPathObstacle(service, mayFeed);
     if (!ofFabric.isEmpty()) {
       return ofFabric;
     } else if (!options.fastPath()) {
@@ -60,7 +61,7 @@ record FastPathAccess(@Nullable KernelProgram program, int serviceIndex, String 
               site.switchNamespace(),
               () ->
                   KernelProgram.attach(
-                      site.processInterface(switchName), site.paxosInterface(switchName)));
+                      site.processInterface(switchName), site.paxosInterface(switchName), mayFeed));
     } catch (PortException refused) {
       return new FastPathAccess(null, -1, String.valueOf(refused.getMessage()));
     }

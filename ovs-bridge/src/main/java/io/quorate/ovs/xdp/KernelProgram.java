@@ -40,6 +40,7 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
   private final RingBuffer bell;
   private final int watcher;
   private final int switchInterface;
+  private final boolean mayFeed;
   private final byte[] kick = new byte[Ethernet.HEADER_BYTES + 46];
 
   /** By the name of each host that the program watches, the switch's interface to it. */
@@ -47,7 +48,9 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
 
   private int spins;
 
-  private KernelProgram(Bpf bpf, Interfaces interfaces, String processEnd, String switchEnd) {
+  private KernelProgram(
+      Bpf bpf, Interfaces interfaces, String processEnd, String switchEnd, boolean mayFeed) {
+    this.mayFeed = mayFeed;
     this.bpf = bpf;
     this.interfaces = interfaces;
     this.switchInterface = interfaces.index(switchEnd);
@@ -81,12 +84,12 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
    *
    * @throws PortException if the kernel refuses, or the program is not safe on this processor
    */
-  public static KernelProgram attach(String processEnd, String switchEnd) {
+  public static KernelProgram attach(String processEnd, String switchEnd, boolean mayFeed) {
     requireOrderedGate(System.getProperty("os.arch"));
     Interfaces interfaces = new Interfaces();
     Bpf bpf = new Bpf();
     try {
-      return new KernelProgram(bpf, interfaces, processEnd, switchEnd);
+      return new KernelProgram(bpf, interfaces, processEnd, switchEnd, mayFeed);
     } catch (PortException e) {
       bpf.close();
       interfaces.close();
@@ -135,6 +138,11 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
   /** Names the switch's interface to a host. */
   public void connect(String host, String interfaceName) {
     ports.computeIfPresent(host, (_, _) -> interfaces.index(interfaceName));
+  }
+
+  @Override
+  public boolean mayFeed() {
+    return mayFeed;
   }
 
   @Override

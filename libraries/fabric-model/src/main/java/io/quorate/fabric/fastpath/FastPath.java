@@ -122,7 +122,9 @@ public final class FastPath {
     PaxosTerms.Use use =
         parts.hosts() == null
             ? PaxosTerms.Use.MACHINE
-            : parts.hosts().site().isStepped ? PaxosTerms.Use.STEPS : PaxosTerms.Use.PACKETS;
+            : parts.hosts().site().isStepped || !program.mayFeed()
+                ? PaxosTerms.Use.FEEDS
+                : PaxosTerms.Use.PACKETS;
     ServiceHosts side = use == PaxosTerms.Use.PACKETS ? parts.hosts() : null;
     OrderedPackets packets = side == null ? null : side.packets();
     this.hosts =
@@ -144,7 +146,7 @@ public final class FastPath {
   }
 
   /** Why a fabric with one service has no fast path; empty if it may have one. */
-  public static String obstacle(Fabric fabric, boolean isDeterministic) {
+  public static String obstacle(Fabric fabric, boolean mayFeed) {
     int others = fabric.group().members().size() - 1;
     if (others < 2 || others > SharedMemory.PEERS_MAX) {
       return "it is for groups of 3 to " + (SharedMemory.PEERS_MAX + 1) + " members";
@@ -153,7 +155,7 @@ public final class FastPath {
       return "it is for an MTU of up to 1,500 bytes";
     }
     return fabric.group().durability() == Durability.DURABLE
-            && (isDeterministic || fabric.service().delivery() != Service.Delivery.PACKETS)
+            && (!mayFeed || fabric.service().delivery() != Service.Delivery.PACKETS)
         ? "a durable member's vote waits for its disk"
         : "";
   }

@@ -19,8 +19,8 @@ final class PaxosTerms {
   enum Use {
     /** The process executes it, and only the leader's client waits for that. */
     MACHINE,
-    /** The process of each member makes a step of it, for servers in deterministic mode. */
-    STEPS,
+    /** The process of each member gives it to hosts that the program may not feed. */
+    FEEDS,
     /** The program can give it to the hosts. */
     PACKETS
   }
@@ -104,7 +104,7 @@ final class PaxosTerms {
     memory.put(Word.FROM_SLOT, replica.nextSlot());
     memory.put(Word.END_SLOT, terms.endSlot());
     isUrgent =
-        use == Use.STEPS
+        use == Use.FEEDS
             || (ballot.leads() ? use == Use.MACHINE : ballot.hasNonVoters())
             || lacksValue();
     return SharedMemory.LEARNS | (ballot.leads() ? SharedMemory.PROPOSES : SharedMemory.VOTES);

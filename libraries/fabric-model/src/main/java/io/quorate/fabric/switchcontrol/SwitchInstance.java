@@ -341,15 +341,15 @@ public final class SwitchInstance {
   // ---------------------------------------------------------------- the fast path
 
   /** Why a fabric with one service has no fast path; empty if it may have one. */
-  public static String fastPathObstacle(Fabric fabric, boolean isDeterministic) {
-    return FastPath.obstacle(fabric, isDeterministic);
+  public static String fastPathObstacle(Fabric fabric, boolean mayFeed) {
+    return FastPath.obstacle(fabric, mayFeed);
   }
 
   /** True if the switch is a member, or wraps clients' packets as they are. */
-  public static boolean mayUseFastPath(Fabric fabric, String switchName, boolean isDeterministic) {
+  public static boolean mayUseFastPath(Fabric fabric, String switchName, boolean mayFeed) {
     return fabric.group().node(switchName) > 0
         || (fabric.service().delivery() == Service.Delivery.PACKETS
-            && !isDeterministic
+            && mayFeed
             && fabric.hosts().stream()
                 .anyMatch(each ->
                     each.role() == Host.Role.CLIENT && each.attachedTo().equals(switchName)));
