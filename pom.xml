@@ -91,7 +91,7 @@
   -->
   <properties>
     <!-- Quorate's version. The manual and examples/starter spell it too, which LibrariesTest checks. -->
-    <revision>0.9.0</revision>
+    <revision>0.10.0</revision>
 
     <!-- Of the jar on a module path. -->
     <module.name>io.quorate.${project.artifactId}</module.name>

@@ -20,12 +20,12 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>fabric-model</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0</version>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>testkit</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
