@@ -32,6 +32,15 @@ static long (*const ringbuf_output)(void *ring, void *data, u64 bytes, u64 flags
 /* Keeps the compiler from dropping a bound that the kernel's verifier must see. */
 #define OPAQUE(variable) asm volatile("" : "+r"(variable))
 
+/* A frame's length, cut to what a helper may copy. The verifier must know both bounds of the very
+   register that the helper gets, and a compiler may check a copy instead. */
+INLINE u64 bounded(u64 bytes) {
+  asm volatile("if %0 <= %2 goto +1; %0 = %2; if %0 >= %1 goto +1; %0 = %1"
+               : "+r"(bytes)
+               : "i"(ETHERNET), "i"(FRAME_MAX));
+  return bytes;
+}
+
 /* Reads what another processor may write. */
 #define FRESH(field) (*(volatile u64 *)&(field))
 
@@ -169,9 +178,8 @@ FUNCTION(is_datagram, place, bytes, unused) {
 FUNCTION(load_carrier, a, b, c) {
   struct frame *out = &shared()->out;
   u64 bytes = out->bytes;
-  OPAQUE(bytes);
   return bytes > ETHERNET && bytes <= FRAME_MAX && !skb_change_tail(carrier, bytes, 0) &&
-         !skb_store_bytes(carrier, 0, out->to, bytes, 0);
+         !skb_store_bytes(carrier, 0, out->to, bounded(bytes), 0);
 }
 
 /* Sends `out` into the switch's tables. Had it left by an interface, it would skip generic XDP. */

@@ -25,8 +25,10 @@ INLINE int step(skb carrier, struct entry *e) {
     decide(carrier, 0, 0, 0);
     return DROPPED;
   }
-  OPAQUE(tag);
-  switch (tag == OWN_NOTE ? CONSOLIDATE : tag < TAGS ? shared()->programs[tag] : 0) {
+  u64 index = tag;
+  OPAQUE(index);
+  u8 program = shared()->programs[index % TAGS];
+  switch (tag == OWN_NOTE ? CONSOLIDATE : tag < TAGS ? program : 0) {
     case AT_INGRESS:
       return stamp(carrier, place, 0, 0);
     case ON_CLIENT:
@@ -51,7 +53,8 @@ INLINE int is_written(u64 index) {
 /* Takes the next entry; false if there is none, or if whoever has the gate will find it. */
 FUNCTION(take_next, a, b, c) {
   struct shared *s = shared();
-  if (!is_written(FRESH(s->next))) {
+  u64 index = FRESH(s->next), is_wanted = 0;
+  if (!is_written(index)) {
     return 0;
   }
   if (FRESH(s->next) - FRESH(s->tail) > s->journal.mask / 4) {
@@ -61,8 +64,8 @@ FUNCTION(take_next, a, b, c) {
   if (gate != OPEN) {
     return gate == SHUT ? call(carrier, 0, 0, 0) : 0;
   }
-  u64 index = FRESH(s->next), is_wanted = 0;
-  if (is_written(index)) {
+  /* Only the exchange keeps arm64 from reading an entry before its `written`. */
+  if (FRESH(s->next) == index) {
     struct entry *e = ROW(entry, journal, index);
     e->fate = step(carrier, e);
     is_wanted = e->fate == LEFT || (s->is_urgent && e->fate != DROPPED);

@@ -24,7 +24,6 @@ FUNCTION(call, a, b, c) {
 FUNCTION(enqueue, tag, b, c) {
   struct shared *s = shared();
   u64 bytes = carrier->len;
-  OPAQUE(bytes);
   LOOP(u64 tries = 0; tries < 64 && bytes >= ETHERNET && bytes <= FRAME_MAX; tries++) {
     u64 index = FRESH(s->head), used = index - FRESH(s->tail);
     if (used > s->journal.mask && index == FRESH(s->head)) {
@@ -32,7 +31,7 @@ FUNCTION(enqueue, tag, b, c) {
     }
     if (__sync_val_compare_and_swap(&s->head, index, index + 1) == index) {
       struct entry *e = ROW(entry, journal, index);
-      skb_load_bytes(carrier, 0, e->frame.to, bytes);
+      skb_load_bytes(carrier, 0, e->frame.to, bounded(bytes));
       e->frame.bytes = bytes;
       e->tag = tag == UNTAGGED && e->frame.type == be16(KICK_TYPE) ? KICK : tag;
       e->fate = LEFT;
