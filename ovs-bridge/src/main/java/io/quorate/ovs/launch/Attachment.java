@@ -48,7 +48,12 @@ public final class Attachment implements AutoCloseable {
       Function<Fabric, FaultSchedule> faults,
       AttachListener listener) {
     AttachedFabric attached =
-        AttachedFabric.up(options, !processes.hosts().ownServers(), faults, listener);
+        AttachedFabric.up(
+            options,
+            !processes.hosts().ownServers(),
+            !processes.hosts().isDeterministic(),
+            faults,
+            listener);
     return new Attachment(attached, processes, faults.apply(attached.fabric()));
   }
 

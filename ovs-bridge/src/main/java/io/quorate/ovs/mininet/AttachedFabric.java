@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fabric on existing switches, such as Mininet's. It adds one veth port to each named bridge and
- * disables checksum offload on the participating hosts; {@link #down(Path)} undoes both, even after
- * a crash. Needs root. Thread-safe.
+ * changes settings of the participating hosts; {@link #down(Path)} undoes both, even after a crash.
+ * Needs root. Thread-safe.
  */
 public final class AttachedFabric implements Deployment {
 
@@ -51,6 +51,7 @@ public final class AttachedFabric implements Deployment {
   private AttachedState state;
   private @Nullable AttachedLinks links;
   private @Nullable TreeWatch tree;
+  private @Nullable OrderedLinks ordered;
   private boolean over;
 
   private AttachedFabric(
@@ -70,11 +71,13 @@ public final class AttachedFabric implements Deployment {
    * Finds the switches and their hosts and adds the ports. A failure leaves nothing behind.
    *
    * @param startsServers true unless the servers are the user's; Quorate may then add a host
+   * @param needsOrder true outside deterministic mode; see {@link OrderedLinks}
    * @param faults throws for a fabric that they do not fit
    */
   public static AttachedFabric up(
       AttachOptions options,
       boolean startsServers,
+      boolean needsOrder,
       Function<Fabric, FaultSchedule> faults,
       AttachListener listener) {
     Path directory = options.runDirectory().toAbsolutePath().normalize();
@@ -95,10 +98,12 @@ public final class AttachedFabric implements Deployment {
       attached.links = new AttachedLinks(discovery);
       attached.variant = options.variant();
       attached.tree = discovery.tree();
+      attached.ordered = new OrderedLinks(shell, fabric, needsOrder);
       try {
         attached.build(options.cache());
       } catch (TopologyException e) {
         discovery.tree().close();
+        attached.orderedLinks().close();
         attached.tearDown();
         throw e;
       }
@@ -136,6 +141,7 @@ public final class AttachedFabric implements Deployment {
         each.setOffload(shell, "off");
       }
     }
+    orderedLinks().secure(links(), this::namespace, undo -> remember(state.with(undo)));
     tree().publishIn(directory, links().trunks());
     remember(state.readyNow(hasCache ? links().cacheable(fabric) : Map.of()));
   }
@@ -166,6 +172,7 @@ public final class AttachedFabric implements Deployment {
     if (!over) {
       over = true;
       tree().close();
+      orderedLinks().close();
       down(directory);
     }
   }
@@ -184,6 +191,9 @@ public final class AttachedFabric implements Deployment {
     added.removeVeths(portsNamespace());
     ports.removeVeths(portsNamespace());
     state.diversions().forEach(each -> namespaceOf(each).ifPresent(at -> each.remove(shell, at)));
+    for (Undo each : state.undo()) {
+      namespaceOf(each.host()).ifPresent(at -> shell.attemptIn(at, each.script(), "sh -s"));
+    }
     state.interfacesDown().forEach(each -> AttachedLinks.set(shell, portsNamespace(), each, true));
     state.hosts().stream()
         .filter(each -> each.offload() && each.process().isAlive())
@@ -291,6 +301,11 @@ public final class AttachedFabric implements Deployment {
     return Objects.requireNonNull(tree);
   }
 
+  /** Known only to the process that attached. */
+  public OrderedLinks orderedLinks() {
+    return Objects.requireNonNull(ordered);
+  }
+
   @Override
   public synchronized PortNumbers portNumbers(String switchName) {
     return state.numbers().getOrDefault(switchName, PortNumbers.AS_PLANNED);
@@ -309,10 +324,15 @@ public final class AttachedFabric implements Deployment {
   public synchronized List<Diversion> prepareDiversions(String link) {
     List<Diversion> both = new ArrayList<>();
     for (AttachedLinks.End end : links().bothEnds(link)) {
-      Path namespace = end.atHost() ? hostNamespace(end.node()) : portsNamespace();
+      Path namespace = namespace(end.host());
       both.add(Diversion.of(shell, namespace, end));
       remember(state.with(both.getLast()));
       both.getLast().create(shell, namespace);
+      if (orderedLinks().includes(link)) {
+        for (String device : List.of(both.getLast().nearEnd(), both.getLast().farEnd())) {
+          var _ = orderedLinks().steer(link, namespace, device, _ -> {});
+        }
+      }
     }
     return both;
   }
@@ -322,11 +342,19 @@ public final class AttachedFabric implements Deployment {
   }
 
   /** Empty if the host has ended, since another process may have its id by now. */
-  public synchronized Optional<Path> namespaceOf(Diversion diversion) {
-    return diversion.host().isEmpty()
+  public Optional<Path> namespaceOf(Diversion diversion) {
+    return namespaceOf(diversion.host());
+  }
+
+  private Path namespace(String host) {
+    return host.isEmpty() ? portsNamespace() : hostNamespace(host);
+  }
+
+  private synchronized Optional<Path> namespaceOf(String host) {
+    return host.isEmpty()
         ? Optional.of(portsNamespace())
         : state.hosts().stream()
-            .filter(each -> each.name().equals(diversion.host()) && each.process().isAlive())
+            .filter(each -> each.name().equals(host) && each.process().isAlive())
             .map(HostEnd::namespace)
             .findFirst();
   }

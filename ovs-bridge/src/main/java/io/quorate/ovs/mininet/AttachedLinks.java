@@ -20,7 +20,13 @@ import java.util.Objects;
 public final class AttachedLinks {
 
   /** The interface from which a node sends on a link; {@code atHost} if not beside the switches. */
-  record End(String node, boolean atHost, NetworkInterface device) {}
+  record End(String node, boolean atHost, NetworkInterface device) {
+
+    /** The host in whose namespace the interface is; empty for that of the switches. */
+    String host() {
+      return atHost ? node : "";
+    }
+  }
 
   private final Map<String, List<End>> ends = new LinkedHashMap<>();
   private final Map<String, Trunk> trunks = new LinkedHashMap<>();

@@ -31,7 +31,8 @@ record AttachedState(
     Map<String, List<String>> cached,
     List<RoutedClient> routed,
     List<Diversion> diversions,
-    Map<String, PortNumbers> numbers) {
+    Map<String, PortNumbers> numbers,
+    List<Undo> undo) {
 
   static final String FILE = "attached.json";
 
@@ -67,6 +68,7 @@ record AttachedState(
     routed = routed == null ? List.of() : List.copyOf(routed);
     diversions = diversions == null ? List.of() : List.copyOf(diversions);
     numbers = numbers == null ? Map.of() : Map.copyOf(numbers);
+    undo = undo == null ? List.of() : List.copyOf(undo);
   }
 
   /** Before anything is built or started. */
@@ -83,14 +85,42 @@ record AttachedState(
         List.of(),
         discovery.fabric().switches().stream()
             .collect(
-                Collectors.toMap(Switch::name, each -> discovery.found().numbers(each.name()))));
+                Collectors.toMap(Switch::name, each -> discovery.found().numbers(each.name()))),
+        List.of());
   }
 
   AttachedState with(Diversion diversion) {
     List<Diversion> all = new ArrayList<>(diversions);
     all.add(diversion);
     return new AttachedState(
-        owner, ovsDirectory, hosts, processes, ready, interfacesDown, cached, routed, all, numbers);
+        owner,
+        ovsDirectory,
+        hosts,
+        processes,
+        ready,
+        interfacesDown,
+        cached,
+        routed,
+        all,
+        numbers,
+        undo);
+  }
+
+  AttachedState with(Undo step) {
+    List<Undo> all = new ArrayList<>(undo);
+    all.add(step);
+    return new AttachedState(
+        owner,
+        ovsDirectory,
+        hosts,
+        processes,
+        ready,
+        interfacesDown,
+        cached,
+        routed,
+        diversions,
+        numbers,
+        all);
   }
 
   AttachedState with(HostEnd host) {
@@ -106,7 +136,8 @@ record AttachedState(
         cached,
         routed,
         diversions,
-        numbers);
+        numbers,
+        undo);
   }
 
   AttachedState readyNow(Map<String, List<String>> cachedPorts) {
@@ -120,7 +151,8 @@ record AttachedState(
         cachedPorts,
         routed,
         diversions,
-        numbers);
+        numbers,
+        undo);
   }
 
   /** Notes the interfaces that faults have taken down. */
@@ -135,7 +167,8 @@ record AttachedState(
         cached,
         routed,
         diversions,
-        numbers);
+        numbers,
+        undo);
   }
 
   /** Adds a process or replaces the one of the same name. */
@@ -153,7 +186,8 @@ record AttachedState(
         cached,
         routed,
         diversions,
-        numbers);
+        numbers,
+        undo);
   }
 
   void write(Path directory) {

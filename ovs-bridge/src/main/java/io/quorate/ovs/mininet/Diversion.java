@@ -28,14 +28,14 @@ public record Diversion(String host, String device, int index, int mtuBytes, boo
               .formatted(device.name()));
     }
     return new Diversion(
-        end.atHost() ? end.node() : "",
+        end.host(),
         device.name(),
         device.index(),
         device.mtuBytes(),
         !shown.contains("qdisc clsact"));
   }
 
-  private String nearEnd() {
+  String nearEnd() {
     return "q-f" + index;
   }
 

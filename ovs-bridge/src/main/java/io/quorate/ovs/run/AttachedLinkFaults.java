@@ -26,7 +26,8 @@ import java.util.Objects;
 
 /**
  * Injects partitions and the faults of frames into an existing network. A link's frames pass
- * through a relay for as long as a fault acts on it, and are left alone otherwise.
+ * through a relay for as long as a fault acts on it, and are left alone otherwise. A service host's
+ * link keeps its relay for the whole run, or later frames would overtake those in the relay.
  */
 final class AttachedLinkFaults implements AutoCloseable {
 
@@ -52,6 +53,9 @@ final class AttachedLinkFaults implements AutoCloseable {
         attached.fabric().links().stream().filter(each -> attached.addedDelayNs(each) > 0).toList();
     delayed.forEach(link -> lanes.computeIfAbsent(link, this::prepare));
     this.relay = new ReflectingRelay(lanes, attached.fabric().mtuBytes(), seed);
+    diversions.keySet().stream()
+        .filter(link -> attached.orderedLinks().includes(link.name()))
+        .forEach(link -> divert(link, true));
     delayed.forEach(link -> apply(new Fault.Delay(link.name(), attached.addedDelayNs(link)), true));
   }
 
@@ -96,21 +100,28 @@ final class AttachedLinkFaults implements AutoCloseable {
 
   void apply(Fault fault, boolean on) {
     relay.apply(fault, on);
-    for (Link link : struck(attached.fabric(), fault)) {
-      if (active.merge(link, on ? 1 : -1, Integer::sum) == (on ? 1 : 0)) {
-        Objects.requireNonNull(diversions.get(link)).forEach(each -> attached.divert(each, on));
-      }
+    struck(attached.fabric(), fault).forEach(link -> divert(link, on));
+  }
+
+  private void divert(Link link, boolean on) {
+    if (active.merge(link, on ? 1 : -1, Integer::sum) == (on ? 1 : 0)) {
+      Objects.requireNonNull(diversions.get(link)).forEach(each -> attached.divert(each, on));
     }
   }
 
   /** Stops the relay, and returns the frames that it has lost. */
   LostFrames finish() {
-    relay.close();
+    close();
     return LiveLosses.of(relay.figures());
   }
 
   @Override
   public void close() {
     relay.close();
+    for (Link link : diversions.keySet()) {
+      while (active.getOrDefault(link, 0) > 0) {
+        divert(link, false);
+      }
+    }
   }
 }

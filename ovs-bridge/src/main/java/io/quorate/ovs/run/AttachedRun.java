@@ -212,7 +212,10 @@ public final class AttachedRun {
   }
 
   private boolean isOver() {
-    boolean over = observer.isCancelled() || !attached.isPresent();
+    boolean over =
+        observer.isCancelled()
+            || !attached.isPresent()
+            || !attached.orderedLinks().disorder().isEmpty();
     if (over && elapsedNs == 0) {
       elapsedNs = Math.ceilDiv(System.nanoTime() - originNs, MS) * MS;
     }
@@ -267,6 +270,7 @@ public final class AttachedRun {
   }
 
   private LiveResult check(@Nullable LiveLoad load) throws IOException {
+    String disorder = attached.orderedLinks().disorder();
     GroupProgress progress = faults.progress();
     Map<Integer, Long> slots = progress.nextSlots();
     boolean calm = problems.isEmpty() && outside.obstacle().isEmpty() && progress.haveCaughtUp();
@@ -287,6 +291,7 @@ public final class AttachedRun {
     AttachedHistory observed = new AttachedHistory(plan, recorded, ofClients);
     figures.putIfAbsent(Label.OPERATIONS.word(), observed.operations());
     figures.put(Label.SLOTS.word(), progress.positions());
+    figures.computeIfAbsent(Label.FAST_PATH.word(), _ -> progress.fastPath());
     figures.put(
         Label.FAULTS.word(), Long.toString(faults.player().injected() + outside.faults().size()));
     figures.putAll(faults.player().figures(attached.fabric()));
@@ -315,6 +320,9 @@ public final class AttachedRun {
     addLossesAndIgnored(ending, load);
     problems.addAll(observed.problems());
     unchecked.addAll(observed.unchecked());
+    if (!disorder.isEmpty()) {
+      unchecked.add("the order of the last requests: the run was ended, because " + disorder);
+    }
     if (load != null) {
       problems.addAll(ending.judge(load.breaks(), begun(), originNs));
     } else if (LaunchOptions.of(attached).hosts().hasStreams()) {

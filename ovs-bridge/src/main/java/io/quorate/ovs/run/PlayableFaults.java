@@ -5,6 +5,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.FrameHarm;
 import io.quorate.fabric.fault.LivePlayer;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.ovs.mininet.AttachedFabric;
@@ -107,6 +108,11 @@ public final class PlayableFaults {
             link.name() + " is a patch, or ends at a router, so no switch port can harm it",
             "join the two by Mininet's default link, or remove the fault");
       }
+      if (attached.orderedLinks().includes(link.name()) && changesOrder(fault)) {
+        return refused(
+            link.name() + " leads to a service host, which must get each request once and in order",
+            "name another link, or use --deterministic");
+      }
       boolean cached =
           attached.fabric().switchLinks().contains(link)
               && !attached.cachedInterfaces(link.a()).isEmpty();
@@ -115,6 +121,13 @@ public final class PlayableFaults {
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean changesOrder(Fault fault) {
+    return fault instanceof Fault.Reordering
+        || fault instanceof Fault.Duplication
+        || (fault instanceof Fault.Frames frames
+            && (frames.harm() == FrameHarm.HOLD || frames.harm() == FrameHarm.DUPLICATE));
   }
 
   private static Optional<Refusal> refused(String problem, String remedy) {

@@ -182,7 +182,8 @@ public final class Shell {
         .orElse("it printed nothing");
   }
 
-  private Path log(String name) {
+  /** Where the output of a process of {@link #start} goes. */
+  public Path log(String name) {
     return RunFile.LOGS.in(directory).resolve(name + ".log");
   }
 
