@@ -4,7 +4,11 @@ import io.quorate.hosts.votes.Reply;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One host's recent replies, which a retry or an edge gets again. */
+/**
+ * One host's recent replies, which a retry or an edge gets again. They stay for thousands of
+ * requests, which is long enough to reach the heap's old generation. So long payloads are copied
+ * into a ring, and leave no garbage there.
+ */
 final class FirstReplies {
 
   private static final long BYTES_MAX = 16 << 20;
@@ -12,10 +16,19 @@ final class FirstReplies {
   /** Counted for each datagram beside its payload. */
   private static final long OVERHEAD_BYTES = 192;
 
+  /** A shorter payload is a small part of its reply's garbage. */
+  private static final int RING_BYTES_MIN = 128;
+
+  private static final byte[] IN_RING = {};
+
+  /** A reply whose payload is these bytes of the ring, or is its own if {@code length} is 0. */
+  private record Kept(Reply reply, long position, int length) {}
+
   private final long reachBytes;
+  private final ByteRing payloads = new ByteRing();
 
   /** The datagrams from {@link #oldest} on, ordered by their requests' offsets. */
-  private final List<Reply> replies = new ArrayList<>();
+  private final List<Kept> replies = new ArrayList<>();
 
   private int oldest;
   private long bytes;
@@ -28,8 +41,14 @@ final class FirstReplies {
   void add(Reply reply) {
     long offset = reply.request().offset();
     boolean isNewest = oldest == replies.size() || offsetAt(replies.size() - 1) <= offset;
-    replies.add(isNewest ? replies.size() : indexOf(offset + 1), reply);
-    bytes += bytes(reply);
+    byte[] payload = reply.payload();
+    // The ring must have the payloads in the order in which they are dropped.
+    Kept kept =
+        isNewest && payload.length >= RING_BYTES_MIN
+            ? new Kept(with(reply, IN_RING), payloads.add(payload), payload.length)
+            : new Kept(reply, 0, 0);
+    replies.add(isNewest ? replies.size() : indexOf(offset + 1), kept);
+    bytes += bytes(kept);
     while (oldest < replies.size()
         && (bytes > BYTES_MAX || offsetAt(oldest) < offset - reachBytes)) {
       dropOldestReply();
@@ -43,12 +62,16 @@ final class FirstReplies {
   private void dropOldestReply() {
     long offset = offsetAt(oldest);
     while (oldest < replies.size() && offsetAt(oldest) == offset) {
-      bytes -= bytes(replies.get(oldest++));
+      Kept kept = replies.get(oldest++);
+      bytes -= bytes(kept);
+      if (kept.length() > 0) {
+        payloads.dropBelow(kept.position() + kept.length());
+      }
     }
   }
 
   private long offsetAt(int index) {
-    return replies.get(index).request().offset();
+    return replies.get(index).reply().request().offset();
   }
 
   /** The index of the first datagram for this offset or a higher one. */
@@ -66,17 +89,38 @@ final class FirstReplies {
     return low;
   }
 
-  private static long bytes(Reply reply) {
-    return OVERHEAD_BYTES + reply.payload().length + reply.request().payload().length;
+  private static long bytes(Kept kept) {
+    Reply reply = kept.reply();
+    return OVERHEAD_BYTES
+        + kept.length()
+        + reply.payload().length
+        + reply.request().payload().length;
+  }
+
+  private Reply whole(Kept kept) {
+    return kept.length() == 0
+        ? kept.reply()
+        : with(kept.reply(), payloads.read(kept.position(), kept.length()));
+  }
+
+  private static Reply with(Reply reply, byte[] payload) {
+    return new Reply(
+        reply.request(),
+        reply.datagram(),
+        reply.tos(),
+        payload,
+        reply.mayDiffer(),
+        reply.sockets());
   }
 
   /** The datagrams of the reply to the request at this offset; none if it is not known. */
   List<Reply> to(long offset) {
-    return List.copyOf(replies.subList(indexOf(offset), indexOf(offset + 1)));
+    return replies.subList(indexOf(offset), indexOf(offset + 1)).stream().map(this::whole).toList();
   }
 
   void clear() {
     replies.clear();
+    payloads.clear();
     oldest = 0;
     bytes = 0;
   }

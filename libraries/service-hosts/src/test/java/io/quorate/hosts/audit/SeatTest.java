@@ -18,8 +18,10 @@ import io.quorate.hosts.site.HostReport;
 import io.quorate.hosts.site.Note;
 import io.quorate.hosts.votes.LocalVotes;
 import io.quorate.hosts.votes.Reply;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -216,6 +218,31 @@ final class SeatTest {
 
     replies(new Request(reach + 1, 3, member.socket(4_000), bytes("03 put"), null, false));
 
+    assertThat(seat.replyTo(0)).isEmpty();
+  }
+
+  @Test
+  void longRepliesAreKeptByteForByteWhileOlderOnesAreDropped() {
+    Random random = new Random(1);
+    long stepBytes = member.packets.retryReachBytes() / 10;
+    List<Reply> all = new ArrayList<>();
+    for (int number = 0; number < 300; number++) {
+      // Each fifth datagram is a late one, of the request before the previous.
+      long offset = (number % 5 == 4 ? number - 2 : number) * stepBytes;
+      byte[] payload = new byte[random.nextInt(100 + 10 * number)];
+      random.nextBytes(payload);
+      Request request =
+          new Request(offset, number, member.socket(4_000), bytes("get"), null, false);
+      all.add(new Reply(request, number, 0, payload, false));
+      seat.add(all.getLast());
+
+      for (Reply each : all.subList(Math.max(0, number - 7), all.size())) {
+        assertThat(seat.replyTo(each.request().offset()))
+            .filteredOn(kept -> kept.datagram() == each.datagram())
+            .map(Reply::payload)
+            .containsExactly(each.payload());
+      }
+    }
     assertThat(seat.replyTo(0)).isEmpty();
   }
 
