@@ -155,17 +155,11 @@ public final class Teardown {
       Files.deleteIfExists(state);
       Files.delete(directory);
       Path root = directory.getParent();
-      if (root != null && root.equals(Path.of("/run/quorate")) && isEmpty(root)) {
-        Files.delete(root);
+      if (root != null && root.equals(Path.of("/run/quorate"))) {
+        var _ = root.toFile().delete(); // It stays if it has other fabrics, or is a mount point.
       }
     } catch (IOException e) {
       throw new TopologyException("cannot remove " + directory + ": " + e.getMessage(), e);
-    }
-  }
-
-  private static boolean isEmpty(Path root) throws IOException {
-    try (Stream<Path> files = Files.list(root)) {
-      return files.findAny().isEmpty();
     }
   }
 }
