@@ -3,10 +3,12 @@ package io.quorate.cli;
 import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.machines.Part;
 import io.quorate.hosts.driver.Upkeep;
 import io.quorate.node.log.LogOptions;
 import io.quorate.operations.server.FirstFiles;
 import io.quorate.operations.service.LiveFabrics;
+import io.quorate.ovs.launch.MachineLimits;
 import io.quorate.ovs.run.LiveSettings;
 import io.quorate.ovs.run.ShortLinks;
 import io.quorate.ovs.server.HostOptions;
@@ -243,6 +245,8 @@ final class LiveBuildOptions {
       LaunchOptions launch,
       LiveFabricHold hold) {
     LiveFabrics.requireSupported(fabric, launch);
+    new MachineLimits(fabric, Part.WHOLE, launch.hosts())
+        .requireRoom(options().runDirectory(fabric.name()), hold::say);
     var _ = new FirstFiles(options().runDirectory(fabric.name()), launch.hosts().files()).digest();
     UpOptions options = faults == null ? standingOptions(fabric) : options();
     List<String> direct =

@@ -11,6 +11,7 @@ import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.machine.MachineKeys;
 import io.quorate.operations.server.FirstFiles;
 import io.quorate.operations.service.LiveFabrics;
+import io.quorate.ovs.launch.MachineLimits;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
@@ -131,6 +132,7 @@ final class LiveJoinVerb implements Callable<Integer> {
     LaunchOptions common = lasting.addTo(building.launch(isOnDisk, isDeterministic), fabric);
     LiveFabrics.requireSupported(fabric, common);
     Part part = AgentOptions.partOfThisMachine(machines, fabricName);
+    new MachineLimits(fabric, part, common.hosts()).requireMemory();
     LaunchOptions launch = listen.addTo(common, fabric, part, metrics);
     LiveBuildOptions.nameIgnored(fabric, up.links(), launch, console);
     LiveBuildOptions.nameTooFewHosts(fabric, console);

@@ -11,6 +11,7 @@ import io.quorate.operations.server.ChangedFiles;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.operations.service.ReplayWait;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.launch.MachineLimits;
 import io.quorate.ovs.run.LiveNetwork;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LiveFabric;
@@ -159,6 +160,7 @@ final class LiveUpVerb implements Callable<Integer> {
 
   private LiveFabric up(Fabric fabric, LaunchOptions launch, DataFolder folder) {
     LiveFabrics.requireSupported(fabric, launch);
+    new MachineLimits(fabric, Part.WHOLE, launch.hosts()).requireMemory();
     LastingFabric lasting = new LastingFabric(folder);
     LiveFabric live;
     ChangedFiles changes = ChangedFiles.NONE;

@@ -44,7 +44,7 @@ final class ServiceHostOptions {
       paramLabel = "SIZE",
       description =
           "Size of each member's log of packets, from which service hosts catch up. Default:"
-              + " 256MiB. On a disk, a log grows beyond its size rather than lose data.")
+              + " 256MiB, or what fits. On a disk, a log grows beyond its size rather than lose data.")
   private @Nullable String logSize;
 
   @Option(

@@ -30,8 +30,14 @@ public final class Attachment implements AutoCloseable {
   private final AttachedFabric attached;
   private final LaunchOptions options;
   private final FabricProcesses processes;
+  private final AttachListener listener;
 
-  private Attachment(AttachedFabric attached, LaunchOptions options, FaultSchedule faults) {
+  private Attachment(
+      AttachedFabric attached,
+      LaunchOptions options,
+      FaultSchedule faults,
+      AttachListener listener) {
+    this.listener = listener;
     this.attached = attached;
     this.options = options;
     this.processes = FabricProcesses.separate(attached, options, faults);
@@ -54,7 +60,7 @@ public final class Attachment implements AutoCloseable {
             !processes.hosts().isDeterministic(),
             faults,
             listener);
-    return new Attachment(attached, processes, faults.apply(attached.fabric()));
+    return new Attachment(attached, processes, faults.apply(attached.fabric()), listener);
   }
 
   /**
@@ -62,6 +68,8 @@ public final class Attachment implements AutoCloseable {
    * flows.
    */
   public void start() {
+    new MachineLimits(attached, options.hosts())
+        .requireRoom(attached.runDirectory(), listener::tell);
     if (!options.hosts().ownServers()) {
       requireFreePorts();
     }

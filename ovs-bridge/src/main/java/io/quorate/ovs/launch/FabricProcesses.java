@@ -9,6 +9,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.ProcessStatus;
@@ -135,7 +136,9 @@ public final class FabricProcesses implements SwitchProcesses {
 
   /** Writes the initial logs of this machine's switches. */
   public void writeLogs(int clusterId) {
-    Privileges.withTheirFiles(live, () -> NewLogs.write(live, options.log(), clusterId));
+    LogOptions log =
+        new MachineLimits(live, options.hosts()).newLog(live.runDirectory(), options.log());
+    Privileges.withTheirFiles(live, () -> NewLogs.write(live, log, clusterId));
   }
 
   /** Starts one machine's servers and switch processes from their logs, and waits for no leader. */
@@ -232,6 +235,7 @@ public final class FabricProcesses implements SwitchProcesses {
       killAll();
       Files.deleteIfExists(RunFile.PARTICIPANTS.in(directory));
       Files.deleteIfExists(RunFile.UNTAPPED.in(directory));
+      Files.deleteIfExists(RunFile.LIMITS.in(directory));
       for (RunFile kept :
           List.of(
               RunFile.SWITCHES,

@@ -52,7 +52,11 @@ public final class LiveMain {
             ? Protocol.KEY_VALUE
             : new ServiceSource(options.service(), null).load();
     try {
-      new ServersMain(live, options.hosts(), work -> Privileges.withTheirFiles(live, work))
+      new ServersMain(
+              live,
+              options.hosts(),
+              options.limits(),
+              work -> Privileges.withTheirFiles(live, work))
           .start(options.server(), application, options.key());
     } catch (TopologyException | PortException e) {
       System.err.println(e.getMessage()); // The parent process repeats this line.

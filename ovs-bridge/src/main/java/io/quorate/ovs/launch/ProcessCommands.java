@@ -27,17 +27,23 @@ public final class ProcessCommands {
       command.addAll(OutsideEdge.passingNamespace());
     }
     command.addAll(Privileges.before(live.isShared(), options.listen() != null));
-    command.addAll(switchJvm(live, switches.size(), crowded));
+    long heapBytes = new MachineLimits(live, options.hosts()).heapBytes(switches);
+    command.addAll(switchJvm(live, switches.size(), heapBytes, crowded));
     command.addAll(
-        List.of(LiveMain.SWITCHES, live.runDirectory().toString(), JsonText.write(options)));
+        List.of(LiveMain.SWITCHES, live.runDirectory().toString(), withLimits(live, options)));
     command.addAll(switches);
     return command;
   }
 
+  private static String withLimits(Deployment live, LaunchOptions options) {
+    return JsonText.write(
+        options.withLimits(new MachineLimits(live, options.hosts()).files(live.runDirectory())));
+  }
+
   /** Starts a JVM that serves this many switches. */
-  private static List<String> switchJvm(Deployment live, int switches, boolean crowded) {
-    // A checkpoint of a full window of packets is some 100 MB, and there thrice.
-    String heap = "-Xmx" + switches + "g";
+  private static List<String> switchJvm(
+      Deployment live, int switches, long heapBytes, boolean crowded) {
+    String heap = "-Xmx" + (heapBytes >> 20) + "m";
     if (!crowded) {
       return JavaCommand.thorough(LiveMain.class, heap);
     }
@@ -60,15 +66,16 @@ public final class ProcessCommands {
    */
   static List<String> servers(Deployment live, int hosts, LaunchOptions options) {
     Path runDirectory = live.runDirectory();
+    String json = withLimits(live, options);
     int heapMiB = 128 * hosts;
     if (options.hosts().criu() != null || options.hosts().ownFiles().holdData()) {
       List<String> command = JavaCommand.encrypting(LiveMain.class, "-Xmx" + heapMiB + "m");
       command.addFirst("setsid");
-      command.addAll(List.of(LiveMain.SERVERS, runDirectory.toString(), JsonText.write(options)));
+      command.addAll(List.of(LiveMain.SERVERS, runDirectory.toString(), json));
       return command;
     }
     if (!options.hasBuiltInServers()) {
-      return daemon(heapMiB, LiveMain.SERVERS, runDirectory, JsonText.write(options));
+      return daemon(heapMiB, LiveMain.SERVERS, runDirectory, json);
     }
     List<String> command = new ArrayList<>(Shell.URGENT);
     String heap = "-Xmx" + heapMiB + "m";
@@ -76,7 +83,7 @@ public final class ProcessCommands {
         hasEmulatedLinks(live)
             ? JavaCommand.prompt(LiveMain.class, heap)
             : JavaCommand.patient(LiveMain.class, heap));
-    command.addAll(List.of(LiveMain.SERVERS, runDirectory.toString(), JsonText.write(options)));
+    command.addAll(List.of(LiveMain.SERVERS, runDirectory.toString(), json));
     return command;
   }
 

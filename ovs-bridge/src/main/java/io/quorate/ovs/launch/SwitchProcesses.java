@@ -79,6 +79,11 @@ public interface SwitchProcesses {
         lines.addAll(logs.lostMembers());
       }
     }
+    if (statuses.values().stream()
+        .flatMap(each -> each.instances().stream())
+        .anyMatch(each -> each.unrecorded() > 0)) {
+      lines.add("recording: has ended; the switches' logs say why");
+    }
     lines.add("fast path: " + FastPathStatus.of(statuses.values()).describe());
     return lines;
   }

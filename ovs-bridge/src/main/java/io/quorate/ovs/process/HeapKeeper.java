@@ -1,6 +1,10 @@
 package io.quorate.ovs.process;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -27,8 +31,21 @@ public final class HeapKeeper {
   /** Keeps this JVM's heap from now on; less than {@code bytesMin} is not worth a pause. */
   public static void start(long bytesMin) {
     Runtime jvm = Runtime.getRuntime();
-    HeapKeeper keeper =
-        new HeapKeeper(bytesMin, () -> jvm.totalMemory() - jvm.freeMemory(), jvm::gc);
+    start(bytesMin, () -> jvm.totalMemory() - jvm.freeMemory());
+  }
+
+  /** Like {@link #start}, for a heap so small that its young garbage must not count. */
+  public static void startForOldGeneration(long bytesMin) {
+    // Only the old generation supports a threshold.
+    List<MemoryPoolMXBean> old =
+        ManagementFactory.getMemoryPoolMXBeans().stream()
+            .filter(each -> each.getType() == MemoryType.HEAP && each.isUsageThresholdSupported())
+            .toList();
+    start(bytesMin, () -> old.stream().mapToLong(each -> each.getUsage().getUsed()).sum());
+  }
+
+  private static void start(long bytesMin, LongSupplier usedBytes) {
+    HeapKeeper keeper = new HeapKeeper(bytesMin, usedBytes, Runtime.getRuntime()::gc);
     Thread.ofPlatform().daemon().name("heap keeper").start(keeper::run);
   }
 

@@ -28,6 +28,9 @@ public final class JavaCommand {
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-AOTReplayTraining");
 
+  /** A larger one takes so long to collect that the XDP cache's lease ends. */
+  private static final String YOUNG_GENERATION = "-Xmn32m";
+
   /**
    * Thresholds of several times the defaults, so that C2 compiles only what runs for every frame of
    * a long load; and less inlining, so that it is soon done.
@@ -40,7 +43,7 @@ public final class JavaCommand {
           "-XX:Tier4BackEdgeThreshold=200000",
           "-XX:InlineSmallCode=500",
           "-XX:FreqInlineSize=100",
-          "-Xmn32m", // A larger one takes so long to collect that the XDP cache's lease ends.
+          YOUNG_GENERATION,
           "-XX:MaxTenuringThreshold=1"); // What survives one collection is in a log, and stays.
 
   /** With the defaults, the first few hundred requests would run in the interpreter. */
@@ -119,7 +122,7 @@ public final class JavaCommand {
 
   /** For a process that has a processor to itself, and is to become as fast as it can. */
   public static List<String> thorough(Class<?> main, String heap) {
-    return of(main, heap, List.of());
+    return of(main, heap, List.of(YOUNG_GENERATION));
   }
 
   private static List<String> of(Class<?> main, String heap, List<String> compilers) {

@@ -1,11 +1,10 @@
 package io.quorate.ovs.record;
 
 import io.quorate.base.file.BadFile;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,7 +18,8 @@ import java.util.zip.CRC32C;
 /**
  * Records inputs. Calls come from one thread; a background thread writes from a bounded queue.
  * Recording ends, with one message, if the queue overflows, a write fails, the file reaches its
- * limit or the disk is nearly full, because a replay cannot pass a gap. Later inputs are counted.
+ * limit or is deleted, or the disk is nearly full, because a replay cannot pass a gap. Later inputs
+ * are counted.
  *
  * <p>A killed process loses the queue and up to {@code flushNs} of inputs.
  */
@@ -32,17 +32,18 @@ public final class InputLogWriter implements AutoCloseable {
    * @param waitingBytesMax bytes that may wait for the disk
    * @param flushNs a block is given to the disk when it is this old, by the times of the inputs
    * @param fileBytesMax so long the log may become
+   * @param freeBytesMin so much stays free on the file system
    */
-  public record Options(int digestEvery, long waitingBytesMax, long flushNs, long fileBytesMax) {
+  public record Options(
+      int digestEvery, long waitingBytesMax, long flushNs, long fileBytesMax, long freeBytesMin) {
 
     /** Every 1,024 inputs; 64 MiB; 100 ms; 1 GiB. */
-    public static final Options DEFAULT = new Options(1024, 64 << 20, 100_000_000, 1 << 30);
+    public static final Options DEFAULT = new Options(1024, 64 << 20, 100_000_000, 1 << 30, 0);
+
+    public Options leaving(long freeBytes) {
+      return new Options(digestEvery, waitingBytesMax, flushNs, fileBytesMax, freeBytes);
+    }
   }
-
-  /** What is left free on the disk: a tenth, and no more than this. */
-  private static final long FREE_BYTES = 256 << 20;
-
-  private static final int FREE_SHARE = 10;
 
   private static final byte[] LAST = {};
 
@@ -240,15 +241,17 @@ public final class InputLogWriter implements AutoCloseable {
 
   private void write(FileChannel channel) {
     try (channel) {
-      FileStore disk = Files.getFileStore(Path.of(name));
-      long freeBytes = Math.min(FREE_BYTES, disk.getTotalSpace() / FREE_SHARE);
+      File file = new File(name);
+      long freeBytes = options.freeBytesMin();
       for (byte[] next = taken(); next.length > 0; next = taken()) {
         if (failed.get()) {
           // Nothing is recorded behind a hole.
         } else if (writtenBytes.get() + next.length > options.fileBytesMax()) {
           end("reached its size limit of " + options.fileBytesMax() + " bytes");
-        } else if (freeBytes > 0 && disk.getUsableSpace() - next.length < freeBytes) {
-          end("its disk has only " + freeBytes + " bytes left");
+        } else if (!file.exists()) {
+          end("was deleted");
+        } else if (freeBytes > 0 && file.getUsableSpace() - next.length < freeBytes) {
+          end("its disk has less than " + freeBytes + " bytes left");
         } else {
           write(channel, next);
         }
@@ -292,7 +295,8 @@ public final class InputLogWriter implements AutoCloseable {
     }
   }
 
-  private void end(String why) {
+  /** Ends the recording early, and gives this reason. Thread-safe. */
+  public void end(String why) {
     if (failed.compareAndSet(false, true)) {
       tell(": " + why + "; recording has ended");
     }

@@ -22,6 +22,7 @@ import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.hosts.driver.HostEvent;
 import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.ovs.record.RecordingFolder;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
@@ -201,6 +202,13 @@ public final class RunEnding {
       List<String> unchecked)
       throws IOException {
     add(counters.lost().line());
+    int cut = new RecordingFolder(RunFile.INPUTS.in(directory)).cut();
+    if (cut > 0) {
+      figures.put(
+          Label.RECORDING.word(),
+          Line.counted(cut, "log")
+              + " ended early or had to be deleted; the switches' logs say why");
+    }
     Path file = directory.resolve(LiveTimeline.FILE);
     try (LiveTimeline timeline = new LiveTimeline(file, fabric, recordedBy, estimates, originNs)) {
       services.forEach(each -> timeline.addHostEvents(each.said().notes().events()));

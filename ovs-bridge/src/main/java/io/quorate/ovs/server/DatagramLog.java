@@ -31,6 +31,7 @@ public final class DatagramLog {
    */
   static final long UNCHECKED_BYTES_MAX = 4 << 20;
 
+  private static final long NOTABLE_BYTES = 1 << 20;
   private static final long BYTES_MAX = 1 << 30;
   private static final int ENTRY_BYTES_MAX = HEADER_BYTES + 0xffff;
 
@@ -80,6 +81,21 @@ public final class DatagramLog {
       out.write(batch.array(), 0, length);
     } catch (IOException e) {
       end("it cannot be written: " + e.getMessage());
+    }
+  }
+
+  /** Ends the log and frees its room, unless it takes next to none. */
+  synchronized void giveWay() {
+    if (bytes < NOTABLE_BYTES) {
+      return;
+    }
+    batch.clear();
+    bytes = 0;
+    try {
+      out.getChannel().truncate(0);
+      end("it was emptied, because its disk was nearly full");
+    } catch (IOException e) {
+      end("it cannot be emptied: " + e.getMessage());
     }
   }
 

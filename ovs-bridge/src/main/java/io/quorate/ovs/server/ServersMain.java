@@ -7,6 +7,7 @@ import io.quorate.fabric.server.AnsweringProgram;
 import io.quorate.hosts.step.Step;
 import io.quorate.hosts.step.SteppedServer;
 import io.quorate.hosts.stream.ServerStreams;
+import io.quorate.ovs.limits.FileLimits;
 import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
@@ -52,6 +53,7 @@ public final class ServersMain {
 
   private final Deployment live;
   private final HostOptions options;
+  private final FileLimits limits;
   private final Consumer<Runnable> asSwitch;
   private final Map<String, ServedHost> hosts = new LinkedHashMap<>();
   private final List<ServerWatch> watches = new ArrayList<>();
@@ -61,7 +63,9 @@ public final class ServersMain {
   private @Nullable UserServers users;
 
   /** {@code asSwitch} runs work with the file permissions of the switch processes. */
-  public ServersMain(Deployment live, HostOptions options, Consumer<Runnable> asSwitch) {
+  public ServersMain(
+      Deployment live, HostOptions options, FileLimits limits, Consumer<Runnable> asSwitch) {
+    this.limits = limits;
     this.live = live;
     this.options = options;
     this.asSwitch = asSwitch;
@@ -111,6 +115,10 @@ public final class ServersMain {
   private void flushLogs() {
     while (true) {
       Wait.sleep(FLUSH_MS);
+      if (RunFile.HOSTS.in(live.runDirectory()).toFile().getUsableSpace()
+          < limits.deleteBelowBytes()) {
+        hosts.values().forEach(each -> each.log().giveWay());
+      }
       hosts.values().forEach(each -> each.log().flush());
       hosts
           .keySet()

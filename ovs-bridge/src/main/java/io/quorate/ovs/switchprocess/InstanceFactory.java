@@ -53,6 +53,7 @@ record InstanceFactory(
             registers,
             hosts(serviceIndex),
             options.record() ? files.inputs(serviceIndex, start) : null,
+            options.limits(),
             logger),
         output);
   }
@@ -66,7 +67,7 @@ record InstanceFactory(
     LiveKeeper keeper = new LiveKeeper(files.runDirectory(), options, sockets, disk, loop);
     return new LiveInstance.Hosts(
         new HostSetup(
-            wanted.logBytes(),
+            options.limits().logBytes(wanted.logBytes()),
             requestId == null ? null : RequestId.parse(requestId),
             mayDiffer == null ? null : HostOptions.pattern(mayDiffer),
             disk,

@@ -4,6 +4,7 @@ import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.edge.ListenAddress;
+import io.quorate.ovs.limits.FileLimits;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.Deployment;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     with absolute paths; empty for the key-value service
  * @param fastPath whether the kernel may handle routine frames
  * @param listen the address of {@code --listen} on this machine; null for none
+ * @param limits what fits this machine; it is set only on the command line of a process
  */
 public record LaunchOptions(
     PortKind port,
@@ -36,13 +38,15 @@ public record LaunchOptions(
     String service,
     HostOptions hosts,
     Boolean fastPath,
-    @Nullable ListenAddress listen) {
+    @Nullable ListenAddress listen,
+    FileLimits limits) {
 
   public LaunchOptions {
     // Older files lack these fields.
     service = Objects.requireNonNullElse(service, "");
     hosts = Objects.requireNonNullElse(hosts, HostOptions.DEFAULT);
     fastPath = Objects.requireNonNullElse(fastPath, false);
+    limits = Objects.requireNonNullElse(limits, FileLimits.NONE);
     key = key == null ? null : key.toAbsolutePath();
   }
 
@@ -59,7 +63,8 @@ public record LaunchOptions(
         "",
         HostOptions.DEFAULT,
         true,
-        null);
+        null,
+        FileLimits.NONE);
   }
 
   public LaunchOptions(PortKind port, long seed, boolean record) {
@@ -78,7 +83,8 @@ public record LaunchOptions(
         source,
         hosts,
         fastPath,
-        listen);
+        listen,
+        limits);
   }
 
   public LaunchOptions withHosts(HostOptions other) {
@@ -93,7 +99,8 @@ public record LaunchOptions(
         service,
         other,
         fastPath,
-        listen);
+        listen,
+        limits);
   }
 
   public LaunchOptions withFastPath(boolean isWanted) {
@@ -108,7 +115,8 @@ public record LaunchOptions(
         service,
         hosts,
         isWanted,
-        listen);
+        listen,
+        limits);
   }
 
   public LaunchOptions withListen(@Nullable ListenAddress address) {
@@ -123,7 +131,24 @@ public record LaunchOptions(
         service,
         hosts,
         fastPath,
-        address);
+        address,
+        limits);
+  }
+
+  public LaunchOptions withLimits(FileLimits other) {
+    return new LaunchOptions(
+        port,
+        seed,
+        record,
+        key,
+        segmentBytes,
+        capacityBytes,
+        server,
+        service,
+        hosts,
+        fastPath,
+        listen,
+        other);
   }
 
   /** True unless the service hosts run a program of the user's. */

@@ -8,10 +8,12 @@ import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.hosts.driver.HostEvent;
 import io.quorate.hosts.driver.HostSetup;
 import io.quorate.node.log.WriteAheadLog;
+import io.quorate.ovs.limits.FileLimits;
 import io.quorate.ovs.record.Input;
 import io.quorate.ovs.record.InputHeader;
 import io.quorate.ovs.record.InputLogWriter;
 import io.quorate.ovs.record.RecordedDisk;
+import io.quorate.ovs.record.RecordingFolder;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.wire.EtherType;
@@ -41,6 +43,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
       MappedRegisters registers,
       Hosts hosts,
       @Nullable Path recording,
+      FileLimits limits,
       Consumer<String> logger) {}
 
   /** What the instance needs for its service hosts. */
@@ -75,6 +78,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
   private String refusal = "";
 
   private boolean closed;
+  private boolean isShortened;
   private long wallOffsetNs;
 
   /** The problem that was logged last, if any. */
@@ -89,9 +93,12 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
             : InputLogWriter.open(
                 file,
                 header(config),
-                InputLogWriter.Options.DEFAULT,
+                InputLogWriter.Options.DEFAULT.leaving(config.limits().stopBelowBytes()),
                 this::digest,
-                config.logger());
+                why -> {
+                  RecordingFolder.markCut(file);
+                  config.logger().accept(why);
+                });
     long[] left = config.registers().toArray();
     WriteAheadLog log = config.log().open();
     long startNs = System.nanoTime();
@@ -203,7 +210,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
     return config.position();
   }
 
-  /** Inputs that were not recorded because the disk did not keep up. */
+  /** Inputs that were not recorded because the recording has ended early. */
   long unrecorded() {
     return recorder == null ? 0 : recorder.lost();
   }
@@ -266,6 +273,24 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
   void keepNotes(long nowNs) {
     if (config.hosts().notebook().isDue(nowNs)) {
       config.hosts().notebook().write(counts());
+    }
+  }
+
+  /**
+   * Keeps the Paxos log within its room. The replay of a recording would keep a whole window of
+   * values, so the recording ends first.
+   */
+  void limitLog() {
+    WriteAheadLog log = log();
+    if (!isShortened && log != null && config.limits().mustShorten(log.end() - log.start())) {
+      isShortened = true;
+      if (recorder != null) {
+        recorder.end("the Paxos log has no room for a whole window");
+      }
+    }
+    Replica replica = machine.replica();
+    if (isShortened && replica != null) {
+      replica.limitKeptValues(config.limits().keptValueBytes());
     }
   }
 

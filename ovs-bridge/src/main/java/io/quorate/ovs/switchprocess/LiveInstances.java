@@ -64,10 +64,11 @@ final class LiveInstances {
     }
   }
 
-  /** Writes the notes that are due, and logs new trouble. */
+  /** Writes the notes that are due, limits the logs, and logs new trouble. */
   void keepNotes(long nowNs) {
     for (LiveInstance instance : instances) {
       instance.keepNotes(nowNs);
+      instance.limitLog();
       instance.logTrouble();
     }
   }

@@ -3,6 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.Host;
 import io.quorate.hosts.driver.FilesKeeper;
 import io.quorate.hosts.driver.HostKeeper;
+import io.quorate.ovs.limits.FileLimits;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.PortSockets;
 import io.quorate.ovs.server.ServerOutput;
@@ -27,11 +28,11 @@ import org.jspecify.annotations.Nullable;
 final class LiveKeeper implements HostKeeper, AutoCloseable {
 
   private static final long RETRY_MS = 1_000;
-  private static final long KEPT_VALUE_BYTES = 4 << 20;
 
   private final Path runDirectory;
   private final HostOptions options;
   private final boolean isRecorded;
+  private final FileLimits limits;
   private final Map<String, PortSockets> sockets;
   private final DiskHostFiles files;
   private final Executor loop;
@@ -49,6 +50,7 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
     this.runDirectory = runDirectory;
     this.options = launch.hosts();
     this.isRecorded = launch.record();
+    this.limits = launch.limits();
     this.sockets = sockets;
     this.files = files;
     this.loop = loop;
@@ -143,7 +145,12 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
   /** The replay of a recording has no hosts, so its replica would keep more than this one. */
   @Override
   public OptionalLong keptValueBytes() {
-    return isRecorded ? OptionalLong.empty() : OptionalLong.of(KEPT_VALUE_BYTES);
+    return isRecorded ? OptionalLong.empty() : OptionalLong.of(limits.keptValueBytes());
+  }
+
+  @Override
+  public long memoryLogBytes() {
+    return limits.defaultLogBytes();
   }
 
   @Override

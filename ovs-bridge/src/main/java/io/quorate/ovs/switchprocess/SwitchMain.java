@@ -1,9 +1,11 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.ovs.limits.MemoryShares;
 import io.quorate.ovs.mininet.Deployments;
 import io.quorate.ovs.port.PortLoop;
 import io.quorate.ovs.process.HeapKeeper;
 import io.quorate.ovs.process.LogLine;
+import io.quorate.ovs.record.RecordingFolder;
 import io.quorate.ovs.server.Placement;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.DataMounts;
@@ -26,9 +28,6 @@ public final class SwitchMain {
 
   private static final long SHUTDOWN_TIMEOUT_S = 3;
 
-  /** Replies that are kept for a while grow old, so a stream leaves old garbage at its own rate. */
-  private static final long UNCOLLECTED_BYTES = 256L << 20;
-
   private final Deployment site;
   private final LaunchOptions options;
   private final List<SwitchProcess> running = new ArrayList<>();
@@ -50,8 +49,12 @@ public final class SwitchMain {
         names.stream().map(each -> SwitchAccess.open(site, each, options)).toList();
     Privileges.on(site, names, line -> logs.forEach(log -> tell(log, line)));
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(main::end));
-    if (options.hosts().hasStreams()) {
-      HeapKeeper.start(UNCOLLECTED_BYTES);
+    // Requests and replies are kept for a while, so each of them leaves old garbage.
+    HeapKeeper.startForOldGeneration(
+        MemoryShares.uncollectedBytes(names.size(), Runtime.getRuntime().maxMemory()));
+    if (options.record()) {
+      new RecordingFolder(RunFile.INPUTS.in(directory))
+          .deleteBelow(options.limits().deleteBelowBytes());
     }
     List<PortLoop> loops =
         PortLoop.startFor(

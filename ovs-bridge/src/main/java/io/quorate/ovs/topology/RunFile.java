@@ -61,6 +61,8 @@ public enum RunFile {
   DATA("data"),
   /** See {@code WatchdogProcess}. */
   WATCHDOG("watchdog.pid"),
+  /** The sizes that the logs of a fabric in memory were given at its start. */
+  LIMITS("limits.json"),
   LAUNCH_OPTIONS("crew.json");
 
   private final String fileName;

@@ -30,7 +30,7 @@ class InputLogTest {
       new InputHeader(InputHeader.digestOf("switches: []"), "S1", 1, 0, false);
 
   private static final InputLogWriter.Options EVERY_4 =
-      new InputLogWriter.Options(4, 1 << 24, Long.MAX_VALUE, Long.MAX_VALUE);
+      new InputLogWriter.Options(4, 1 << 24, Long.MAX_VALUE, Long.MAX_VALUE, 0);
 
   @TempDir private Path folder;
 
@@ -300,7 +300,7 @@ class InputLogTest {
   void aDiskThatDoesNotKeepUpEndsTheRecordingAndTheLogSaysSo() {
     Path file = folder.resolve("slow");
     InputLogWriter.Options narrow =
-        new InputLogWriter.Options(1 << 20, 0, Long.MAX_VALUE, Long.MAX_VALUE);
+        new InputLogWriter.Options(1 << 20, 0, Long.MAX_VALUE, Long.MAX_VALUE, 0);
     long recorded;
     try (InputLogWriter writer = InputLogWriter.open(file, HEADER, narrow, () -> 0, told::add)) {
       writer.append(started(0));
@@ -325,7 +325,7 @@ class InputLogTest {
   @Test
   void aLogEndsWhenItIsAsLongAsItMayBe() throws IOException {
     Path file = folder.resolve("long");
-    InputLogWriter.Options bounded = new InputLogWriter.Options(1 << 20, 1 << 24, 0, 100_000);
+    InputLogWriter.Options bounded = new InputLogWriter.Options(1 << 20, 1 << 24, 0, 100_000, 0);
     try (InputLogWriter writer = InputLogWriter.open(file, HEADER, bounded, () -> 0, told::add)) {
       writer.append(started(0));
       for (int i = 1; i < 100; i++) {
@@ -336,6 +336,33 @@ class InputLogTest {
     assertThat(told).singleElement().asString().endsWith("100000 bytes; recording has ended");
     assertThat(Files.size(file)).isBetween(50_000L, 100_000L);
     assertThat(read(file)).hasSizeGreaterThan(5).last().isInstanceOf(Input.Arrived.class);
+  }
+
+  @Test
+  void aLogLeavesTheRoomThatMustStayFree() {
+    Path file = folder.resolve("cramped");
+    InputLogWriter.Options cramped = EVERY_4.leaving(Long.MAX_VALUE);
+    try (InputLogWriter writer = InputLogWriter.open(file, HEADER, cramped, () -> 0, told::add)) {
+      writer.append(started(0));
+    }
+
+    assertThat(told).singleElement().asString().endsWith("bytes left; recording has ended");
+    assertThat(file).isEmptyFile();
+  }
+
+  @Test
+  void aDeletedLogIsNotWrittenAnyFurther() {
+    Path file = folder.resolve("S1-0-1.inputs");
+    RecordingFolder recordings = new RecordingFolder(folder);
+    try (InputLogWriter writer = InputLogWriter.open(file, HEADER, EVERY_4, () -> 0, told::add)) {
+      assertThat(recordings.cut()).isZero();
+      recordings.deleteAll();
+      writer.append(started(0));
+    }
+
+    assertThat(told).singleElement().asString().endsWith("was deleted; recording has ended");
+    assertThat(file).doesNotExist();
+    assertThat(recordings.cut()).isOne();
   }
 
   @Test

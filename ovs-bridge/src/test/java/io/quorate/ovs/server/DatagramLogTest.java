@@ -34,6 +34,25 @@ final class DatagramLogTest {
   }
 
   @Test
+  void onlyALongLogGivesWayAndSaysSo(@TempDir Path folder) throws IOException {
+    DatagramLog log = new DatagramLog(folder, "h1", () -> true);
+    log.received(1, 2, new byte[2]);
+    log.giveWay();
+    log.flush();
+    assertThat(folder.resolve("h1.packets")).hasSize(DatagramLog.HEADER_BYTES + 2);
+
+    for (int i = 0; i < 20; i++) {
+      log.received(1, 2, new byte[60_000]);
+    }
+    log.giveWay();
+    log.received(1, 2, new byte[2]);
+    log.flush();
+
+    assertThat(folder.resolve("h1.packets")).isEmptyFile();
+    assertThat(folder.resolve("h1.cut")).content().contains("nearly full");
+  }
+
+  @Test
   void aLogThatNoRunChecksEndsForGood(@TempDir Path own) throws IOException {
     DatagramLog log = new DatagramLog(own, "h1", () -> false);
     for (int i = 0; i < 200; i++) {

@@ -133,6 +133,10 @@ public enum Label {
       "Whether repeating the run gave the recorded digests. A live run repeats each member's"
           + " recorded inputs; `replay` prints a row for each start of a member, with the digest"
           + " of its state machine if it has one."),
+  RECORDING(
+      Part.LIVE,
+      "recording",
+      "How many recordings of inputs are not whole, usually for [lack of room](../run/live.md#size-a-long-run). The replay covers only what is left."),
   PACKETS(
       Part.SIMULATED,
       "packets",

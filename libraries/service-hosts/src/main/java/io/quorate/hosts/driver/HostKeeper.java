@@ -141,6 +141,13 @@ public interface HostKeeper {
     return OptionalLong.empty();
   }
 
+  /**
+   * A short packet log in memory may grow to this size, while no saved state replaces its start.
+   */
+  default long memoryLogBytes() {
+    return HostSetup.LOG_BYTES_DEFAULT;
+  }
+
   /** The log between two images of a small server. So much is replayed in a few seconds. */
   default long imageIntervalBytes() {
     return 16 << 20;

@@ -1,7 +1,6 @@
 package io.quorate.hosts.states;
 
 import io.quorate.hosts.driver.HostEvent;
-import io.quorate.hosts.driver.HostSetup;
 import io.quorate.hosts.driver.Upkeep;
 import io.quorate.hosts.log.OrderedPackets;
 import io.quorate.hosts.log.PacketLog;
@@ -83,7 +82,7 @@ public final class Retention {
   }
 
   private long memoryBytes() {
-    return Math.max(site.setup.logBytes(), HostSetup.LOG_BYTES_DEFAULT);
+    return Math.max(site.setup.logBytes(), site.setup.keeper().memoryLogBytes());
   }
 
   private long neededFrom() {

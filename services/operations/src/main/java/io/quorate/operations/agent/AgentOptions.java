@@ -119,6 +119,7 @@ public record AgentOptions(
         "",
         launch.hosts().orRequestId(requestId.isEmpty() ? null : RequestId.parse(requestId)),
         launch.fastPath(),
-        launch.listen());
+        launch.listen(),
+        launch.limits());
   }
 }
