@@ -3,6 +3,7 @@ package io.quorate.fabric.switchprogram;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.packet.BigEndian;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.packet.Icmp;
@@ -116,6 +117,10 @@ public final class Ingress {
     if (Ethernet.isWhole(bytes) && Ethernet.type(bytes) == EtherType.REFUSAL.code()) {
       return expired(bytes);
     }
+    int typeAt = Ethernet.payloadTypeAt(bytes);
+    if (typeAt >= 0 && BigEndian.u16(bytes, typeAt) != Ethernet.TYPE_IPV4) {
+      return drop(Reason.NOT_IPV4);
+    }
     int ip = Ipv4.at(bytes);
     if (ip < 0 || !Ipv4.checksumVerifies(bytes, ip)) {
       return drop(Reason.BAD_PACKET);
@@ -123,7 +128,7 @@ public final class Ingress {
     Host client = directory.client(Ipv4.source(bytes, ip));
     // Only one edge may number a session. A source address from another edge is spoofed.
     if (client == null || !client.attachedTo().equals(switchName)) {
-      return drop(Reason.BAD_PACKET);
+      return drop(Reason.UNKNOWN_CLIENT);
     }
     if (Ipv4.isFragment(bytes, ip) && !takesLongPackets()) {
       return drop(Reason.FRAGMENT);
@@ -321,13 +326,13 @@ public final class Ingress {
 
   private Verdict ping(byte[] bytes, int ip) {
     int icmp = Icmp.at(bytes, ip);
-    if (wallNs != null && icmp >= 0 && Icmp.type(bytes, icmp) == Icmp.DESTINATION_UNREACHABLE) {
-      return drop(Reason.CLIENT_GONE); // Such a server may send to a socket long after its request.
-    }
-    if (icmp < 0
-        || !Icmp.checksumVerifies(bytes, ip, icmp)
-        || Icmp.type(bytes, icmp) != Icmp.ECHO_REQUEST) {
+    if (icmp < 0 || !Icmp.checksumVerifies(bytes, ip, icmp)) {
       return drop(Reason.BAD_PACKET);
+    }
+    int type = Icmp.type(bytes, icmp);
+    if (type != Icmp.ECHO_REQUEST) {
+      // A client's kernel answers with an error if a reply comes after its socket was closed.
+      return drop(Icmp.isError(type) ? Reason.CLIENT_GONE : Reason.NOT_UDP);
     }
     byte[] answer = Icmp.echoReply(bytes, ip, icmp);
     Ethernet.setSource(answer, directory.fabric().service().mac());

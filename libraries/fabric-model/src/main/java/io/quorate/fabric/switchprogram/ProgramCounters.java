@@ -18,6 +18,8 @@ public final class ProgramCounters {
     WRONG_PROGRAM("Paxos frames that a flow sent to the wrong program"),
     NOT_A_CLIENTS("requests with the session of whoever runs the group"),
     BAD_PACKET("client packets with a wrong length or checksum"),
+    NOT_IPV4("frames for the service that are not IPv4"),
+    UNKNOWN_CLIENT("packets for the service from an address that is no client of their edge"),
     DUPLICATE_PACKET("client packets that the network had duplicated"),
     FRAGMENT("fragments of client packets"),
     NOT_UDP("client packets refused because they are not UDP to the service port"),

@@ -23,6 +23,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.pcap4j.packet.EthernetPacket;
 import org.pcap4j.packet.IcmpV4CommonPacket;
 import org.pcap4j.packet.IcmpV4DestinationUnreachablePacket;
@@ -147,7 +149,7 @@ class IngressTest {
     LoneSwitch s3 = LoneSwitch.of("wan-three", "S3");
 
     assertThat(s3.run(Programs.INGRESS, s3.request("c1", 1, "spoofed")).goesOn()).isFalse();
-    assertThat(s3.count(Reason.BAD_PACKET)).isEqualTo(1);
+    assertThat(s3.count(Reason.UNKNOWN_CLIENT)).isEqualTo(1);
   }
 
   // ---------------------------------------------------------------- copies
@@ -265,13 +267,25 @@ class IngressTest {
   void aPacketFromAnUnknownAddressIsDropped() {
     byte[] packet = wan.request("c1", 1, "x");
     Ipv4.setSource(packet, IP, 0x0a0000fe);
-    assertDropped(packet, Reason.BAD_PACKET);
+    assertDropped(packet, Reason.UNKNOWN_CLIENT);
   }
 
   @Test
   void aServiceHostIsNoClient() {
     byte[] packet = wan.request("h1", 1, "x");
-    assertDropped(packet, Reason.BAD_PACKET);
+    assertDropped(packet, Reason.UNKNOWN_CLIENT);
+  }
+
+  @Test
+  void aFrameOfAnotherProtocolIsNoDamagedPacket() {
+    byte[] frame = wan.request("c1", 1, "x");
+    Ethernet.putHeader(frame, wan.service().mac(), wan.host("c1").mac(), Ethernet.TYPE_ARP);
+    assertDropped(frame, Reason.NOT_IPV4);
+  }
+
+  @Test
+  void aPacketThatIsCutShortIsDamaged() {
+    assertDropped(Arrays.copyOf(wan.request("c1", 1, "x"), IP + 24), Reason.BAD_PACKET);
   }
 
   @Test
@@ -416,9 +430,32 @@ class IngressTest {
     assertThat(echo.getPayload().getRawData()).containsExactly(1, 2, 3);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {Icmp.DESTINATION_UNREACHABLE, Icmp.TIME_EXCEEDED})
+  void anIcmpErrorIsNoLossAndIsNeverAnsweredWithAnother(int type) {
+    byte[] error = icmpError();
+    Icmp.setType(error, Icmp.at(error), type);
+
+    assertDropped(error, Reason.CLIENT_GONE);
+    assertThat(wan.programs.counters().nonZero().keySet()).noneMatch(Reason::isLoss);
+    assertThat(wan.emitted).isEmpty();
+  }
+
   @Test
-  void anIcmpErrorIsNeverAnsweredWithAnother() {
-    assertDropped(icmpError(), Reason.BAD_PACKET);
+  void aDamagedIcmpErrorIsDamaged() {
+    wan.programs.useWallClock(() -> 1);
+    byte[] error = icmpError();
+    error[error.length - 1] ^= 1;
+
+    assertDropped(error, Reason.BAD_PACKET);
+  }
+
+  @Test
+  void anIcmpMessageThatIsNeitherAPingNorAnErrorIsNotAnswered() {
+    byte[] reply = echoRequest();
+    Icmp.setType(reply, Icmp.at(reply), Icmp.ECHO_REPLY);
+
+    assertDropped(reply, Reason.NOT_UDP);
     assertThat(wan.emitted).isEmpty();
   }
 
