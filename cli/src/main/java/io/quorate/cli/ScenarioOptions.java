@@ -128,6 +128,10 @@ sealed class ScenarioOptions permits SimulatorOptions {
     return List.of();
   }
 
+  RoundTrips roundTrips(Fabric fabric) {
+    return new RoundTrips(fabric);
+  }
+
   Budget budget() {
     return Budget.of(Duration.ofNanos(budgetNs));
   }
@@ -225,7 +229,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
   }
 
   private void checkPaxos(Console console, Fabric fabric, String fabricName, Workload asked) {
-    new RoundTrips(fabric).warnings().forEach(each -> console.complain("warning: " + each));
+    roundTrips(fabric).warnings().forEach(each -> console.complain("warning: " + each));
     requireDatagrams(fabric, asked);
     requireStorable(asked);
     requireAnswers(fabric, fabricName, asked);

@@ -8,6 +8,7 @@ import io.quorate.fabric.app.OwnProtocol;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.server.ServiceSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,6 +92,11 @@ final class SimulatorOptions extends ScenarioOptions {
       words.add(isAbsolute ? new ServiceSource(protocol, null).fromAnywhere() : protocol);
     }
     return words;
+  }
+
+  @Override
+  RoundTrips roundTrips(Fabric fabric) {
+    return RoundTrips.simulated(fabric);
   }
 
   @Override

@@ -151,6 +151,17 @@ final class RunVerbTest {
 
   @Tag("slow")
   @Test
+  void theWarningAboutShortElectionTimeoutsCountsTheCosts() {
+    String words =
+        "run examples/experiments/pod.yaml --duration 5ms --workload kv:requests=1 --no-out --set cost.link=";
+
+    assertThat(Invocation.of((Object[]) (words + "50ms").split(" ")).err())
+        .contains("starts an election after");
+    assertThat(Invocation.of((Object[]) (words + "50us").split(" ")).err())
+        .doesNotContain("election");
+  }
+
+  @Test
   void anotherSeedIsAnotherRun() {
     Invocation one = Invocation.of("run", WAN_THREE, "--no-out", "--duration", "200ms");
     Invocation other =

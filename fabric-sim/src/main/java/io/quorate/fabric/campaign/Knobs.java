@@ -207,7 +207,7 @@ public final class Knobs {
   private Fabric fabric(Fabric written, boolean isShort) {
     boolean small = written.mtuBytes() > SMALL_MTU_BYTES && isTurned(random, 3);
     boolean hasHosts = written.service().delivery() == Service.Delivery.PACKETS;
-    PaxosGroup group = group(written.group(), new RoundTrips(written), hasHosts);
+    PaxosGroup group = group(written.group(), RoundTrips.simulated(written), hasHosts);
     return written.with(group, small && isShort ? SMALL_MTU_BYTES : written.mtuBytes());
   }
 

@@ -1,8 +1,12 @@
 package io.quorate.fabric.plan;
 
+import io.quorate.fabric.Costs;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.Link;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Switch;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +22,22 @@ public final class RoundTrips {
 
   private final Fabric fabric;
   private final UsedLinks ways;
+  private final boolean countsCosts;
 
+  /** Counts only the links' latencies, since a live fabric ignores its file's {@link Costs}. */
   public RoundTrips(Fabric fabric) {
+    this(fabric, false);
+  }
+
+  private RoundTrips(Fabric fabric, boolean countsCosts) {
     this.fabric = fabric;
     this.ways = new UsedLinks(fabric);
+    this.countsCosts = countsCosts;
+  }
+
+  /** Also counts the {@link Costs} of a message between members, as the simulator does. */
+  public static RoundTrips simulated(Fabric fabric) {
+    return new RoundTrips(fabric, true);
   }
 
   /** The longest between any two members, in ticks of the group's clock, rounded up. */
@@ -29,7 +45,7 @@ public final class RoundTrips {
     long longestNs = 0;
     for (String one : group.members()) {
       for (String other : group.members()) {
-        longestNs = Math.max(longestNs, wayNs(one, other) + wayNs(other, one));
+        longestNs = Math.max(longestNs, messageNs(one, other) + messageNs(other, one));
       }
     }
     return (int) Math.min(Integer.MAX_VALUE / 4, Math.ceilDiv(longestNs, group.tickNs()));
@@ -83,6 +99,30 @@ public final class RoundTrips {
             ticks(group),
             patience(group),
             2 * patience(group));
+  }
+
+  private long messageNs(String from, String to) {
+    return wayNs(from, to) + (countsCosts && !from.equals(to) ? costNs(from, to) : 0);
+  }
+
+  private long costNs(String from, String to) {
+    Costs costs = fabric.costs();
+    long ns =
+        Costs.ofMember(fabric, switchNamed(from)).sendNs()
+            + Costs.ofMember(fabric, switchNamed(to)).receiveNs();
+    String at = from;
+    for (Link link : ways.between(from, to).orElse(List.of())) {
+      at = LinkPorts.peer(link, at);
+      ns += costs.linkNs() + (switchNamed(at).isHost() ? 0 : costs.hopNs());
+    }
+    return ns;
+  }
+
+  private Switch switchNamed(String name) {
+    return fabric.switches().stream()
+        .filter(each -> each.name().equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 
   private long wayNs(String from, String to) {
