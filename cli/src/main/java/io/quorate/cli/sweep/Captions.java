@@ -20,9 +20,9 @@ final class Captions {
   private Captions() {}
 
   /** What the figures leave out. */
-  static String warmUp(Results results) {
+  static String warmUp(List<Sample> samples) {
     LongSummaryStatistics ends =
-        results.samples().stream()
+        samples.stream()
             .map(Sample::summary)
             .filter(each -> each.has("measured"))
             .mapToLong(each -> each.object("measured").number("from-ns"))
@@ -38,8 +38,12 @@ final class Captions {
 
   /** Every cost that the simulator has assumed, also if it is 0 or varies. */
   static String costs(Results results) {
+    return costs(results.samples(), results.fit);
+  }
+
+  static String costs(List<Sample> samples, Fit fit) {
     List<JsonObject> runs =
-        results.samples().stream().map(Sample::summary).filter(e -> e.has("cost-ns")).toList();
+        samples.stream().map(Sample::summary).filter(e -> e.has("cost-ns")).toList();
     List<String> parts = new ArrayList<>();
     for (String place : List.of("member", "host")) {
       List<JsonObject> paying =
@@ -55,7 +59,7 @@ final class Captions {
     }
     Stream.of("execute", "hop", "link", "client")
         .forEach(each -> parts.add(each + " " + times(runs, each)));
-    String fitted = results.fit.delays() == null ? "" : " The last two are fitted.";
+    String fitted = fit.delays() == null ? "" : " The last two are fitted.";
     return runs.isEmpty()
         ? ""
         : " Simulated costs: %s.%s".formatted(String.join("; ", parts), fitted);

@@ -19,7 +19,6 @@ public final class Csv {
   static final String DISTRIBUTION = "distribution.csv";
   static final String CLIENT_HOSTS = "client-hosts.csv";
 
-  private static final List<String> OF_HOST = List.of("p50", "p99", "mean");
   private static final MathContext DIGITS = new MathContext(10);
 
   private final Grid grid;
@@ -108,13 +107,14 @@ public final class Csv {
   /** A row for each point and client host. */
   String clientHosts(Results results) {
     List<String> header = header("host");
-    OF_HOST.forEach(each -> header.addAll(rangeHeader(each + "-ms")));
+    Sample.OF_HOST.forEach(each -> header.addAll(rangeHeader(each + "-ms")));
     StringBuilder table = new StringBuilder(line(header));
     for (PointResult point : results.points()) {
       for (String host : point.hosts()) {
         List<String> cells = cells(point.point(), point.driver());
         cells.add(text(host));
-        OF_HOST.forEach(each -> cells.addAll(cells(point.latencyMs(host, each).orElseThrow())));
+        Sample.OF_HOST.forEach(
+            each -> cells.addAll(cells(point.latencyMs(host, each).orElseThrow())));
         table.append(line(cells));
       }
     }

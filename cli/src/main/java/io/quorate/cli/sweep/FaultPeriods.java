@@ -39,11 +39,12 @@ final class FaultPeriods {
     for (JsonObject each : run.summary().object("over-time").objects("faults")) {
       String text = each.text("fault");
       long fromNs = each.number("from-ns");
+      Span span = new Span(fromNs, each.has("to-ns") ? each.number("to-ns") : fromNs);
       if (fromNs < endNs) {
         spans
             .computeIfAbsent(
                 new Fault(text, seen.merge(text, 1, Integer::sum)), _ -> new ArrayList<>())
-            .add(new Span(fromNs, each.has("to-ns") ? each.number("to-ns") : fromNs));
+            .add(span);
       }
     }
   }

@@ -111,10 +111,7 @@ final class Figures {
 
   /** The baseline {@code switches} runs the file as it is, whose members may be hosts. */
   private static String placed(String name, PointResult point) {
-    boolean hasHosts =
-        point.samples().stream()
-            .map(Sample::summary)
-            .anyMatch(each -> each.has("member-hosts") && !each.texts("member-hosts").isEmpty());
+    boolean hasHosts = point.samples().stream().anyMatch(Sample::hasMemberHosts);
     return hasHosts && point.point().values().containsKey(Variable.BASELINE)
         ? name.replace(Variable.IN_SWITCHES, "")
         : name;
@@ -258,7 +255,7 @@ final class Figures {
   }
 
   private String fullCaption() {
-    return caption + Captions.warmUp(results) + Captions.costs(results);
+    return caption + Captions.warmUp(results.samples()) + Captions.costs(results);
   }
 
   /** The plot says how many points lack a figure. */

@@ -18,7 +18,7 @@ public final class Journal {
 
   private final Map<List<Object>, JsonObject> entries = new HashMap<>();
 
-  /** Skips a line that a crash has torn, so that its run is made again. */
+  /** Skips a line that is torn or has another shape, so that its run is made again. */
   public Journal(String text) {
     text.lines()
         .forEach(line -> {
@@ -26,8 +26,6 @@ public final class Journal {
             JsonObject entry = JsonText.object(line);
             // A run without a summary has lacked memory or could not start, and gets another try.
             if (!entry.object("summary").names().isEmpty()) {
-              var _ = verdict(entry);
-              var _ = entry.texts("remarks");
               entries.put(
                   List.of(entry.text("point"), entry.text("driver"), entry.number("seed")), entry);
             }
@@ -51,19 +49,50 @@ public final class Journal {
         + "\n";
   }
 
-  /** What this run gave; empty if it has not finished. */
+  /** What this run gave; empty if it has not finished, or if its line cannot be used. */
   public Optional<Sample> find(PlannedRun run, String command) {
-    return Optional.ofNullable(
-            entries.get(List.<Object>of(run.point().toString(), run.driver().word(), run.seed())))
-        .map(entry ->
-            new Sample(
-                run.point(),
-                run.driver(),
-                run.seed(),
-                verdict(entry),
-                entry.object("summary"),
-                command,
-                entry.texts("remarks")));
+    JsonObject entry =
+        entries.get(List.<Object>of(run.point().toString(), run.driver().word(), run.seed()));
+    if (entry == null) {
+      return Optional.empty();
+    }
+    try {
+      Sample sample =
+          new Sample(
+              run.point(),
+              run.driver(),
+              run.seed(),
+              verdict(entry),
+              entry.object("summary"),
+              command,
+              entry.texts("remarks"));
+      requireReadable(sample);
+      return Optional.of(sample);
+    } catch (IllegalArgumentException otherShape) {
+      return Optional.empty();
+    }
+  }
+
+  /** Reads all that the tables, notes and plots will read. */
+  private static void requireReadable(Sample run) {
+    var _ =
+        List.of(
+            run.reason(),
+            run.busiest(),
+            run.isOverloaded(),
+            run.hasFaults(),
+            run.hasMemberHosts(),
+            run.directory());
+    List<Sample> alone = List.of(run);
+    var _ =
+        List.of(
+            Notes.of(run),
+            new FaultPeriods(alone),
+            Captions.warmUp(alone),
+            Captions.costs(alone, Fit.NONE));
+    if (!run.figures().allMatch(each -> each >= 0 && Double.isFinite(each))) {
+      throw new IllegalArgumentException("a figure is out of range");
+    }
   }
 
   private static Sample.Verdict verdict(JsonObject entry) {

@@ -17,20 +17,26 @@ final class Notes {
   /** A closed loop's rate is rough if the run is shorter than this many requests of one client. */
   private static final int ROUND_TRIPS_MIN = 10;
 
+  private static final List<Function<Sample, List<String>>> TOPICS =
+      List.of(
+          Notes::assumptions,
+          Notes::ignored,
+          Notes::losses,
+          Notes::troubles,
+          Notes::refusals,
+          Notes::gaps,
+          run -> run.remarks().stream().filter(each -> !each.equals(run.reason())).toList());
+
   private Notes() {}
+
+  static List<String> of(Sample run) {
+    return TOPICS.stream().flatMap(each -> each.apply(run).stream()).toList();
+  }
 
   static List<String> of(Results results) {
     List<String> notes = new ArrayList<>(results.fit.notes());
     notes.addAll(mixedClients(results.fabric));
-    for (Function<Sample, List<String>> topic :
-        List.<Function<Sample, List<String>>>of(
-            Notes::assumptions,
-            Notes::ignored,
-            Notes::losses,
-            Notes::troubles,
-            Notes::refusals,
-            Notes::gaps,
-            run -> run.remarks().stream().filter(each -> !each.equals(run.reason())).toList())) {
+    for (Function<Sample, List<String>> topic : TOPICS) {
       Map<String, List<PointResult>> places = new LinkedHashMap<>();
       for (PointResult point : results.points()) {
         point.samples().stream()

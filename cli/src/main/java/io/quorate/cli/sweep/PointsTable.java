@@ -41,8 +41,7 @@ final class PointsTable {
 
   /** Percentiles hide a fail-over, since few requests meet it. */
   private static boolean hasFaults(Results results) {
-    return results.samples().stream()
-        .anyMatch(each -> each.summary().has("faults") && each.summary().number("faults") > 0);
+    return results.samples().stream().anyMatch(Sample::hasFaults);
   }
 
   private static List<String> row(Results results, PointResult point) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * What one run of a point gave.
@@ -43,6 +44,9 @@ public record Sample(
   /** The key under which the summary of a run that did not pass names the check. */
   static final String REASON = "reason";
 
+  /** The latencies that a summary has for each client host. */
+  static final List<String> OF_HOST = List.of("p50", "p99", "mean");
+
   private static final String PERCENTILES = "latency-percentiles-ns";
   private static final String BY_HOST = "latency-by-host-ns";
 
@@ -62,6 +66,31 @@ public record Sample(
     return metric.in(summary);
   }
 
+  /** Every number that a table or a plot shows. */
+  DoubleStream figures() {
+    return Stream.of(
+            Stream.of(Metric.values()).flatMapToDouble(each -> figure(each).stream()),
+            Stream.concat(percentilesMs().stream(), overTime().stream()).mapToDouble(each -> each),
+            hosts().stream()
+                .flatMapToDouble(
+                    host -> OF_HOST.stream().flatMapToDouble(each -> latencyMs(host, each))),
+            DoubleStream.of((double) intervalNs()))
+        .flatMapToDouble(each -> each);
+  }
+
+  boolean hasFaults() {
+    return summary.has("faults") && summary.number("faults") > 0;
+  }
+
+  boolean hasMemberHosts() {
+    return summary.has("member-hosts") && !summary.texts("member-hosts").isEmpty();
+  }
+
+  /** Empty if the run has no directory. */
+  String directory() {
+    return summary.has("directory") ? summary.text("directory") : "";
+  }
+
   /** The member or server with the most work; empty if the run does not say. */
   String busiest() {
     return summary.has("busiest") ? summary.object("busiest").text("node") : "";
@@ -76,10 +105,12 @@ public record Sample(
 
   /** The client hosts that were served. */
   List<String> hosts() {
-    return summary.has(BY_HOST) ? List.copyOf(summary.object(BY_HOST).names()) : List.of();
+    return summary.has(BY_HOST)
+        ? summary.object(BY_HOST).names().stream().filter(summary.object(BY_HOST)::has).toList()
+        : List.of();
   }
 
-  /** A client host's {@code p50}, {@code p99} or {@code mean}, unless it was not served. */
+  /** One of {@link #OF_HOST}, unless the client host was not served. */
   DoubleStream latencyMs(String host, String figure) {
     return summary.has(BY_HOST) && summary.object(BY_HOST).has(host)
         ? DoubleStream.of(summary.object(BY_HOST).object(host).number(figure) / 1e6)

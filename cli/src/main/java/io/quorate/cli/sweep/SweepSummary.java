@@ -32,8 +32,8 @@ public record SweepSummary(
       if (!failed.reason().isEmpty()) {
         text.append(line("reason", failed.reason()));
       }
-      if (failed.driver() != Driver.SIMULATOR && failed.summary().has("directory")) {
-        text.append(line("run directory", failed.summary().text("directory")));
+      if (failed.driver() != Driver.SIMULATOR && !failed.directory().isEmpty()) {
+        text.append(line("run directory", failed.directory()));
       }
       text.append(line("run it again", failed.command()));
     }
