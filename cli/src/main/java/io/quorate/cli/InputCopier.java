@@ -36,6 +36,7 @@ final class InputCopier {
   private final boolean fitsClassPath;
   private final Set<String> seen = new HashSet<>();
   private final Map<String, String> copies = new LinkedHashMap<>();
+  private final Map<String, Long> copySums = new LinkedHashMap<>();
   private final Map<String, Long> watched = new LinkedHashMap<>();
 
   private InputCopier(ProjectFiles files, Path draft) {
@@ -57,7 +58,7 @@ final class InputCopier {
                 return name;
               });
     }
-    return new SweepInputs(copier.copies, copier.watched);
+    return new SweepInputs(copier.copies, copier.copySums, copier.watched);
   }
 
   private void keep(Kind kind, String name) throws IOException {
@@ -87,8 +88,14 @@ final class InputCopier {
     }
   }
 
-  private void note(Kind kind, String name, Path copy) {
-    copies.put(kind.key(name), draft.relativize(copy).toString());
+  private void note(Kind kind, String name, Path copy) throws IOException {
+    copies.put(kind.key(name), draft.relativize(summed(copy)).toString());
+  }
+
+  /** A {@link TablesFile} gets no checksum, because the runs add to that file. */
+  private Path summed(Path copy) throws IOException {
+    copySums.put(draft.relativize(copy).toString(), SweepInputs.checksum(copy));
+    return copy;
   }
 
   private void watch(Path path) throws IOException {
@@ -122,7 +129,7 @@ final class InputCopier {
       return entry.group();
     }
     return entry.group().substring(0, entry.start(group) - entry.start())
-        + UncheckedIo.get(() -> tree(jar)).getFileName()
+        + UncheckedIo.get(() -> summed(tree(jar))).getFileName()
         + entry.group().substring(entry.end(group) - entry.start());
   }
 

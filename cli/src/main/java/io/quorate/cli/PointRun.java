@@ -20,6 +20,7 @@ import picocli.CommandLine.ParameterException;
 record PointRun(Console console, PlannedRun planned) {
 
   private static final String COMPLAINT = "quorate: ";
+  private static final String OPTIONS = "the options of --curve or after --";
 
   /** Refuses what the run would refuse, and runs nothing. */
   void check(String... output) {
@@ -27,11 +28,15 @@ record PointRun(Console console, PlannedRun planned) {
     String[] arguments = arguments(output);
     CommandLine line = CommandTree.forCall(console.into(nowhere, nowhere), arguments);
     try {
-      Checkable verb = line.parseArgs(arguments).asCommandLineList().getLast().getCommand();
+      List<CommandLine> parsed = line.parseArgs(arguments).asCommandLineList();
+      if (parsed.stream()
+          .anyMatch(each -> each.isUsageHelpRequested() || each.isVersionHelpRequested())) {
+        throw BadFile.whole(OPTIONS, "--help and --version make no run", "leave them out");
+      }
+      Checkable verb = parsed.getLast().getCommand();
       verb.check();
     } catch (ParameterException e) {
-      throw BadFile.whole(
-          "the options after --", UsageError.line(e), "the sweep sets the seed and the output");
+      throw BadFile.whole(OPTIONS, UsageError.line(e), "the sweep sets the seed and the output");
     }
   }
 
@@ -52,6 +57,10 @@ record PointRun(Console console, PlannedRun planned) {
     Sample.Verdict verdict = verdict(Main.run(quiet, arguments(output)));
     String json =
         quiet.out().latest() instanceof Report report ? FailedCheck.addedTo(report).json() : "";
+    if (verdict == Sample.Verdict.FINE && json.isBlank()) {
+      quiet.complain("the command has made no run; check " + OPTIONS);
+      verdict = Sample.Verdict.ERROR;
+    }
     List<String> said = err.toString(StandardCharsets.UTF_8).lines().toList();
     if (verdict == Sample.Verdict.BUG) {
       said.forEach(console.err()::println);

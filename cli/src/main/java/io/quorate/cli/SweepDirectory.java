@@ -89,6 +89,11 @@ final class SweepDirectory implements AutoCloseable {
     return plan;
   }
 
+  /** Throws a {@link BadFile} if a file that the runs read has changed since the sweep began. */
+  void requireUnchangedInputs() {
+    plan.inputs().requireUnchanged(place);
+  }
+
   Journal journal(String name) {
     Path file = place.resolve(name);
     return new Journal(

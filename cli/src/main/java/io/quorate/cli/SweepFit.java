@@ -59,6 +59,7 @@ final class SweepFit {
   private void runNext(ShutdownWork interruption) {
     Path place = directory.emptied(name(finished.size()));
     Sample sample = run(plan.get(finished.size())).execute("--out", place.toString());
+    directory.requireUnchangedInputs();
     interruption.notDuring(() -> directory.append(FILE, Journal.line(sample)));
     if (sample.verdict() == Sample.Verdict.FINE) {
       directory.thin(place);

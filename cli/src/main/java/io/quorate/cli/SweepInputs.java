@@ -22,9 +22,11 @@ import java.util.zip.CheckedInputStream;
  * The files that a sweep's runs read. The runs get copies, so a later edit changes none of them.
  *
  * @param copies by {@link Kind#key}, the paths within the sweep's directory
+ * @param copySums the checksums of the copies, by those paths; release 0.9.0 has stored none
  * @param watched the checksums of what works only in its own place, such as a server's program
  */
-record SweepInputs(Map<String, String> copies, Map<String, Long> watched) {
+record SweepInputs(
+    Map<String, String> copies, Map<String, Long> copySums, Map<String, Long> watched) {
 
   /** What a word of a command line names. */
   enum Kind {
@@ -95,20 +97,27 @@ record SweepInputs(Map<String, String> copies, Map<String, Long> watched) {
   }
 
   /**
-   * Checks the files that have no copy.
+   * Checks the copies in this directory, and the files that have no copy.
    *
    * @throws BadFile if one is not as it was when the sweep began
    */
-  void requireUnchanged() {
-    watched.forEach((name, sum) -> {
-      Path path = Path.of(name);
-      if (!Files.exists(path) || UncheckedIo.get(() -> checksum(path)) != sum.longValue()) {
-        throw BadFile.whole(
-            name,
-            Files.exists(path) ? "has changed since the sweep began" : "is not here any more",
-            "put it back, or start a new sweep");
-      }
-    });
+  void requireUnchanged(Path place) {
+    requireSameCopies(place);
+    watched.forEach((name, sum) -> requireSum(Path.of(name), sum));
+  }
+
+  /** Checks only the copies, which the tables and plots need too. */
+  void requireSameCopies(Path place) {
+    copySums.forEach((name, sum) -> requireSum(place.resolve(name), sum));
+  }
+
+  private static void requireSum(Path path, long sum) {
+    if (!Files.exists(path) || UncheckedIo.get(() -> checksum(path)) != sum) {
+      throw BadFile.whole(
+          path.toString(),
+          Files.exists(path) ? "has changed since the sweep began" : "is not here any more",
+          "put it back, or start a new sweep");
+    }
   }
 
   /** Of a file, or of all files in a directory. */

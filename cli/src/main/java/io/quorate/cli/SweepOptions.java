@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.base.file.BadFile;
+import io.quorate.base.text.Printable;
 import io.quorate.cli.sweep.CurveOptions;
 import io.quorate.cli.sweep.Driver;
 import io.quorate.cli.sweep.Experiment;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -124,9 +126,9 @@ final class SweepOptions {
       description = "Also draw the throughput over time, counted in intervals of this length.")
   private @Nullable Long intervalNs;
 
-  Experiment experiment() {
+  Experiment experiment(Consumer<String> warnings) {
     Map<String, CurveOptions> named = new LinkedHashMap<>();
-    Grid grid = grid(named);
+    Grid grid = grid(named, warnings);
     Driver driver = driver();
     long usualNs = driver == Driver.SIMULATOR ? SIMULATED_NS : LIVE_NS;
     return new Experiment(
@@ -171,7 +173,7 @@ final class SweepOptions {
    * A later {@code --vary} or {@code --curve} replaces an earlier one of that name, so that scripts
    * can be adapted. Fills in the curves that have names.
    */
-  private Grid grid(Map<String, CurveOptions> named) {
+  private Grid grid(Map<String, CurveOptions> named, Consumer<String> warnings) {
     Map<String, Variable> variables = new LinkedHashMap<>();
     variables.put(
         Variable.BASELINE,
@@ -191,7 +193,14 @@ final class SweepOptions {
               curves.stream().map(CurveOptions::parse),
               Objects.requireNonNull(variables.remove(Variable.BASELINE)).values().stream()
                   .map(CurveOptions::ofBaseline))
-          .forEach(each -> named.put(each.name(), each));
+          .forEach(each -> {
+            CurveOptions former = named.put(each.name(), each);
+            if (former != null && !former.equals(each)) {
+              warnings.accept(
+                  "the curve %s is replaced by a later curve or baseline of that name; to draw both, rename it"
+                      .formatted(Printable.quoted(each.name())));
+            }
+          });
       variables.putIfAbsent(
           Variable.CURVE, new Variable(Variable.CURVE, List.copyOf(named.keySet())));
     }

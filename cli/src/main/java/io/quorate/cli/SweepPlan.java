@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * What a sweep's directory knows of how the sweep began.
@@ -23,17 +23,26 @@ record SweepPlan(String version, List<String> arguments, SweepInputs inputs) {
 
   static final String FILE = "sweep.json";
 
-  /** A directory of format 1 has only tables and plots. */
-  private static final int FORMAT = 2;
+  private static final int FORMAT = 3;
+
+  /** Has no checksums of the copies. A directory of format 1 has only tables and plots. */
+  private static final int OLDEST_FORMAT = 2;
 
   String json() {
     return JsonText.writeIndented(
             Line.object(
-                "format", FORMAT,
-                "version", version,
-                "arguments", arguments,
-                "copies", inputs.copies(),
-                "watched", inputs.watched()))
+                "format",
+                FORMAT,
+                "version",
+                version,
+                "arguments",
+                arguments,
+                "copies",
+                inputs.copies(),
+                "copy-checksums",
+                inputs.copySums(),
+                "watched",
+                inputs.watched()))
         + "\n";
   }
 
@@ -50,24 +59,28 @@ record SweepPlan(String version, List<String> arguments, SweepInputs inputs) {
     }
     try {
       JsonObject plan = JsonText.object(TextFile.read(file).text());
-      if (plan.number("format") != FORMAT) {
-        throw BadFile.whole(
-            file.toString(), "has format " + plan.number("format"), "use a newer Quorate");
+      long format = plan.number("format");
+      if (format < OLDEST_FORMAT || format > FORMAT) {
+        throw BadFile.whole(file.toString(), "has format " + format, "use a newer Quorate");
       }
-      JsonObject copies = plan.object("copies");
-      JsonObject watched = plan.object("watched");
       return new SweepPlan(
           plan.text("version"),
           plan.texts("arguments"),
-          new SweepInputs(map(copies, copies::text), map(watched, watched::number)));
+          new SweepInputs(
+              map(plan.object("copies"), JsonObject::text),
+              format == OLDEST_FORMAT
+                  ? Map.of()
+                  : map(plan.object("copy-checksums"), JsonObject::number),
+              map(plan.object("watched"), JsonObject::number)));
     } catch (IllegalArgumentException e) {
       throw BadFile.whole(file.toString(), String.valueOf(e.getMessage()), "start a new sweep");
     }
   }
 
-  private static <T> Map<String, T> map(JsonObject object, Function<String, T> value) {
+  private static <T> Map<String, T> map(
+      JsonObject object, BiFunction<JsonObject, String, T> value) {
     Map<String, T> map = new LinkedHashMap<>();
-    object.names().forEach(each -> map.put(each, value.apply(each)));
+    object.names().forEach(each -> map.put(each, value.apply(object, each)));
     return map;
   }
 }

@@ -134,7 +134,7 @@ final class SweepRuns {
 
   /** After Ctrl-C it records nothing and never returns, so a run that was cut short gets no row. */
   void execute(int jobs, ShutdownWork interruption) {
-    directory.plan().inputs().requireUnchanged();
+    directory.requireUnchangedInputs();
     interruption.notDuring(this::rewrite);
     int left = missing(0, measuring).size();
     console.complain(
@@ -207,7 +207,7 @@ final class SweepRuns {
   }
 
   private void record(int at, Sample sample, ShutdownWork interruption) {
-    directory.plan().inputs().requireUnchanged();
+    directory.requireUnchangedInputs();
     interruption.notDuring(() -> {
       directory.append(Journal.FILE, Journal.line(sample));
       finished.put(at, sample);

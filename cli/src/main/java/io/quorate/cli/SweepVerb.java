@@ -8,6 +8,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.run.ProvidedController;
 import io.quorate.fabric.scenario.ProgramVersion;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -84,11 +85,13 @@ final class SweepVerb implements Callable<Integer> {
   }
 
   private int begin() {
-    Experiment experiment = options.experiment();
+    List<String> warnings = new ArrayList<>();
+    Experiment experiment = options.experiment(warnings::add);
     List<PlannedRun> runs = new PointCommands(experiment).measuring();
     String file = experiment.fabric();
     String name = file == null ? "mininet" : fabric(file).name();
     SweepRuns.check(console, runs);
+    warnings.forEach(each -> console.complain("warning: " + each));
     List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
     ProjectFiles files = new ProjectFiles(console.home());
     try (SweepDirectory directory =
@@ -116,6 +119,7 @@ final class SweepVerb implements Callable<Integer> {
           RESUME, "takes the sweep's options from its directory", "add only --jobs or --json");
     }
     try (SweepDirectory directory = SweepDirectory.open(place)) {
+      directory.plan().inputs().requireSameCopies(place);
       return new SweepSession(console, recorded(directory), directory, json).run(jobs);
     }
   }
@@ -126,7 +130,7 @@ final class SweepVerb implements Callable<Integer> {
     try {
       ParseResult parsed = CommandTree.forCall(console, arguments).parseArgs(arguments);
       if (parsed.asCommandLineList().getLast().getCommand() instanceof SweepVerb first) {
-        return first.options.experiment();
+        return first.options.experiment(_ -> {});
       }
     } catch (ParameterException e) {
       problem = UsageError.line(e);

@@ -8,8 +8,10 @@ import io.quorate.base.disk.UncheckedIo;
 import io.quorate.cli.sweep.Driver;
 import io.quorate.cli.sweep.Grid;
 import io.quorate.cli.sweep.PlannedRun;
+import io.quorate.cli.sweep.Sample;
 import io.quorate.fixture.Patience;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -76,6 +78,55 @@ final class SweepRecordTest {
   }
 
   @Test
+  void anEditedCopyStopsTheSweepUntilItIsPutBack() throws IOException {
+    var _ = Invocation.of(words("--vary clients=1 --seeds 1..2 --duration 5ms"));
+    String points = Files.readString(out.resolve("points.csv"));
+    tearTheJournal();
+    Path copy = out.resolve("files/pod.yaml");
+    Files.writeString(copy, Files.readString(fabric).replace("100us", "1ms"));
+
+    Invocation refused = Invocation.of("sweep", "--resume", out);
+
+    assertThat(refused.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(refused.err()).contains("files/pod.yaml: has changed since the sweep began");
+    assertThat(out.resolve("points.csv")).hasContent(points);
+
+    Files.move(copy, out.resolve("files/pod.yaml~"));
+    Files.copy(fabric, copy);
+    Invocation resumed = Invocation.of("sweep", "--resume", Files.move(out, temp.resolve("moved")));
+
+    assertThat(resumed.exitCode()).as(resumed.err()).isZero();
+  }
+
+  @Test
+  void aLineOfAnotherShapeIsRunAgain() throws IOException {
+    var _ = Invocation.of(words("--vary clients=1 --seeds 1..2 --duration 5ms"));
+    Path journal = out.resolve("runs.jsonl");
+    String whole = Files.readString(journal);
+    Files.writeString(
+        journal, whole.replaceFirst("\"measured\":\\{.*?}", "\"measured\":5") + "[1]\n");
+
+    Invocation resumed = Invocation.of("sweep", "--resume", out);
+
+    assertThat(resumed.exitCode()).as(resumed.err()).isZero();
+    assertThat(resumed.err()).contains("1 left");
+    assertThat(journal).hasContent(whole);
+  }
+
+  @Test
+  void aCommandThatMakesNoRunIsNotFine() {
+    List<String> words = List.of("run", fabric.toString(), "--help");
+    PlannedRun run =
+        new PlannedRun(new Grid.Point(new LinkedHashMap<>()), Driver.SIMULATOR, 1, words);
+    OutputStream nowhere = OutputStream.nullOutputStream();
+
+    Sample sample = new PointRun(Console.of(nowhere, nowhere, Invocation.ROOT), run).execute();
+
+    assertThat(sample.verdict()).isEqualTo(Sample.Verdict.ERROR);
+    assertThat(sample.remarks()).singleElement().asString().contains("has made no run");
+  }
+
+  @Test
   void anotherVersionOrOtherOptionsDoNotContinueASweep() throws IOException {
     var _ = Invocation.of(words("--vary clients=1,2 --seeds 1 --duration 5ms"));
     Path plan = out.resolve("sweep.json");
@@ -100,21 +151,24 @@ final class SweepRecordTest {
     Files.writeString(Files.createDirectory(temp.resolve("apps")).resolve("my app.jar"), "code");
     Files.writeString(fabric, "apps: [{name: A, jar: apps/my app.jar}]");
 
-    var _ = inputs("run " + fabric);
+    SweepInputs inputs = inputs("run " + fabric);
 
     assertThat(out.resolve("files/pod.yaml")).hasContent("apps: [{name: A, jar: my_app.jar}]");
     assertThat(out.resolve("files/my_app.jar")).hasContent("code");
+    Files.writeString(out.resolve("files/my_app.jar"), "other code");
+    assertThatThrownBy(() -> inputs.requireUnchanged(out)).hasMessageContaining("jar: has changed");
   }
 
   @Test
   void aServerThatHasChangedStopsTheSweep() throws IOException {
     Path server = Files.writeString(temp.resolve("serve"), "one");
     SweepInputs inputs = inputs("run wan-three --server=" + server);
-    inputs.requireUnchanged();
+    inputs.requireUnchanged(out);
 
     Files.writeString(server, "two");
 
-    assertThatThrownBy(inputs::requireUnchanged).hasMessageContaining("serve: has changed");
+    assertThatThrownBy(() -> inputs.requireUnchanged(out))
+        .hasMessageContaining("serve: has changed");
   }
 
   @Test

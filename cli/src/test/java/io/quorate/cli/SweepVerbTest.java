@@ -120,6 +120,7 @@ final class SweepVerbTest {
             "slow, =--set 'service.delivery=state machine' --set=cost.member=100us --workload kv:clients=9");
 
     assertThat(call.exitCode()).as(call.err()).isZero();
+    assertThat(call.err()).containsOnlyOnce("is replaced").contains("\"slow,\" is replaced");
     assertThat(table("points.csv"))
         .extracting(row -> row.get("curve") + " " + (int) (1_000 * figure(row, "p50-ms")))
         .containsExactly("slow, 1120", "as it is 820", "unreplicated 530");
@@ -129,6 +130,16 @@ final class SweepVerbTest {
         .content()
         .contains("as it is")
         .doesNotContain("Simulated");
+  }
+
+  @Test
+  void aBaselineThatReplacesACurveOfItsNameSaysSo() {
+    Invocation call =
+        sweep(
+            POD
+                + " --vary clients=1 --curve unreplicated=--set=cost.host=1us --baseline unreplicated");
+
+    assertThat(call.err()).contains("\"unreplicated\" is replaced");
   }
 
   @Test
@@ -383,6 +394,9 @@ final class SweepVerbTest {
           --curve fast                      | is not of the form NAME=OPTIONS
           --curve a=--seed=2                | --seed is the same for all curves
           --curve a=--set=paxos.bacth=1     | did you mean "batch"?
+          --curve a=--help                  | make no run
+          --curve a= --curve b=-h           | make no run
+          -- --help                         | make no run
           --curve a= --vary curve=b         | no curve is called "b"
           --jobs 0                          | is out of range
           -- --knobz                        | unknown option '--knobz'
