@@ -8,8 +8,10 @@
     sudo mn --custom mininet/quorate.py --topo wanthree --switch quorate --host quorate --controller none
     sudo ./quorate attach --mininet --switches S1,S2,S3 --ingress WAN0 --leader S1
 
-Works with Mininet 2.3 under /usr/bin/python3.
+Works with Mininet 2.3 under /usr/bin/python3, which must be Python 3.8 or newer.
 """
+
+from __future__ import annotations
 
 import contextlib
 import json
@@ -273,7 +275,7 @@ def attach(
             process.wait()
             if run is not None and places:
                 run._verdict = _read_verdict(Path(os.fsdecode(places[-1].strip())))
-        if not places or process.returncode == 4:  # 4 is a bug in Quorate, as when Knossos disagrees.
+        if run is None or not places or process.returncode == 4:  # 4 is a bug in Quorate, as when Knossos disagrees.
             raise _failure(process, errors)
         if run.verdict.outcome != expect:
             raise UnexpectedVerdict(run.verdict, expect)

@@ -7,6 +7,9 @@ import { PositionEncoding, Workspace } from "@astral-sh/ruff-wasm-nodejs";
 /** pycodestyle, Pyflakes, bugbear, comprehensions, pyupgrade and Pylint's errors. */
 const RULES = ["E", "W", "F", "B", "C4", "UP", "PLE"];
 
+/** These files run in Mininet's own virtual machine too, which has Python 3.8. */
+const IN_MININET = /^(mininet|examples\/experiments)\//;
+
 /**
  * @param {string} file
  * @param {boolean} typed
@@ -15,7 +18,7 @@ const RULES = ["E", "W", "F", "B", "C4", "UP", "PLE"];
 function check(file, typed) {
   const settings = {
     "line-length": 120,
-    "target-version": "py39",
+    "target-version": IN_MININET.test(file) ? "py38" : "py39",
     // Mininet has no types, so its objects can only be annotated as Any (ANN401).
     lint: { select: typed ? [...RULES, "ANN"] : RULES, ignore: ["ANN401"] },
   };
