@@ -19,6 +19,9 @@ STORED = fabric.ROOT / "cli/src/test/resources/data-of-0.6.0"
 STORED_0_7 = STORED.with_name("data-of-0.7.0")
 LISTEN = ("127.0.0.1", 6379)
 HOME = Path("/run/journal-server")
+FIRST_FILES = HOME / "first-files"
+# It also tries to write outside its folder.
+MEMCACHED = "touch outside; exec memcached -u nobody -l $HOST_ADDRESS -U $SERVICE_PORT -p 0 -t 1"
 RELEASE = str(fabric.ROOT / "cli/target/d1913ee9/quorate")
 
 
@@ -42,6 +45,12 @@ def start_with(setting: str, *options: str) -> None:
     Path("settings").write_text(setting + "\n")
     with mock.patch.dict(os.environ, SETTING=setting):
         fabric.up("--criu", "none", "--listen", LISTEN[1], *options, server="exec ./serve")
+
+
+def start_memcached(files: Path) -> None:
+    options = ("--no-deterministic", "--request-id", "memcached", "--files", files, "--data", DATA)
+    fabric.live("up", fabric.RECIPE / "fabric.yaml", "--links", "direct", "--server", MEMCACHED, *options)
+    fabric.until(fabric.are_all_in_step)
 
 
 def journal() -> str:
@@ -85,22 +94,32 @@ def stop_and_copy(name: str) -> None:
     Path(f"{name}.txt").write_text(journal())
     fabric.live("stop")
     fabric.run("cp", "-a", "--sparse=always", DATA, name)
-    for link in Path(name).glob("kept/outside1-*/*.path"):
+    for link in Path(name).glob("**/kept/outside1-*/*.path"):
         if link.readlink().name != "settings":
             link.with_suffix("").unlink()
             link.unlink()
 
 
-def unpack(release: str, name: str) -> str:
-    """Makes a stored folder the fabric's data, and returns the journal that its servers had."""
+def extract(release: str, name: str) -> None:
+    """Makes a stored folder the fabric's data."""
     enter_home()
     fabric.run("tar", "--warning=no-timestamp", "-xf", STORED.with_name(f"data-of-{release}") / "data.tar.xz")
     fabric.run("mv", name, DATA)
+
+
+def unpack(release: str, name: str) -> str:
+    """Extracts a folder, and returns the journal that its servers had."""
+    extract(release, name)
     return Path(f"{name}.txt").read_text()
 
 
 def store() -> None:
     enter_home()
+    FIRST_FILES.mkdir()
+    (FIRST_FILES / "seed").write_text("from the first start\n")
+    start_memcached(FIRST_FILES)
+    fabric.live("stop")
+    fabric.run("mv", DATA, "unused")
     start_with("first", "--data-in-files")
     ask_in_all_ways()
     stop_and_copy("before-restart")
@@ -108,7 +127,7 @@ def store() -> None:
     ask_in_all_ways()
     stop_and_copy("after-restart")
     options = ("--sparse", "--numeric-owner", "--format=posix", "--exclude=logs/*")
-    fabric.run("tar", *options, "-cJf", DATA.with_suffix(".tar.xz"), *sorted(Path().glob("*-restart*")))
+    fabric.run("tar", *options, "-cJf", DATA.with_suffix(".tar.xz"), "unused", *sorted(Path().glob("*-restart*")))
 
 
 class Released(unittest.TestCase):
@@ -157,6 +176,23 @@ class Released(unittest.TestCase):
     def test_log_of_0_8(self):
         """Near the end of this log, two servers were paused, and the third voted alone."""
         self.assert_replays("0.8.0")
+
+    def test_files_of_0_9(self):
+        self.assert_starts_from_files("0.9.0")
+
+    def test_log_of_0_9(self):
+        self.assert_replays("0.9.0")
+
+    def test_unused_of_0_9(self):
+        """The folder knows where its first files came from, that its servers are confined, and that it is unused."""
+        extract("0.9.0", "unused")
+        with self.assertRaisesRegex(AssertionError, "did not begin with these files"):
+            start_memcached(HOME / "other-files")
+        start_memcached(FIRST_FILES)
+        self.assertEqual((DATA / "servers/h1.files/seed").read_text(), "from the first start\n")
+        self.assertFalse(Path("outside").exists())
+        load = ("--workload", "memcached:clients=1,requests=4", "--duration", "1s")
+        self.assertRegex(fabric.live("run", fabric.RECIPE / "fabric.yaml", *load), "history +linearizable")
 
     def test_images(self) -> None:
         """An image fits only one kind of processor, so the release makes the images here."""

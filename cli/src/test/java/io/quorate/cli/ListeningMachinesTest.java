@@ -164,7 +164,15 @@ final class ListeningMachinesTest {
 
   @Test
   void clientsAreServedThroughARollingUpgradeFromRelease080() throws Exception {
-    Path former = TestMachines.release("d9dec00fc");
+    assertServedThroughARollingUpgrade(TestMachines.release("d9dec00fc"));
+  }
+
+  @Test
+  void clientsAreServedThroughARollingUpgradeFromRelease090() throws Exception {
+    assertServedThroughARollingUpgrade(TestMachines.release("8f878ff09"));
+  }
+
+  private void assertServedThroughARollingUpgrade(Path former) throws Exception {
     TestMachines.NAMES.forEach(each -> machines.launchers.put(each, former));
     start("redis");
     assertLinearizableUnderRandomFaults((_, _, answers) -> {

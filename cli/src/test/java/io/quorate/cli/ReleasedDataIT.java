@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Starts fabrics from what releases 0.6.0 to 0.8.0 have stored. */
+/** Starts fabrics from what releases 0.6.0 to 0.9.0 have stored. */
 final class ReleasedDataIT extends BesideMininet {
 
   @Test
@@ -19,10 +19,26 @@ final class ReleasedDataIT extends BesideMininet {
 
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(strings = {"files_of_0_7", "log_of_0_7", "files_of_0_8", "log_of_0_8"})
+  @ValueSource(
+      strings = {
+        "files_of_0_7",
+        "log_of_0_7",
+        "files_of_0_8",
+        "log_of_0_8",
+        "files_of_0_9",
+        "log_of_0_9"
+      })
   void aFolderWithARestartFromFilesGoesOn(String name) throws IOException, InterruptedException {
     Till.assumeRealServers();
     python(CASES.resolve("test_released.py"), "Released.test_" + name);
+  }
+
+  @Tag("long")
+  @Test
+  void anUnusedFolderKeepsItsFirstFilesAndItsConfinement()
+      throws IOException, InterruptedException {
+    Till.assumeRealServers();
+    python(CASES.resolve("test_released.py"), "Released.test_unused_of_0_9");
   }
 
   @Tag("long")

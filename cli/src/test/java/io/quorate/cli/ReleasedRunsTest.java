@@ -13,7 +13,9 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens whole run directories of releases 0.7.0 and 0.8.0: a simulated run, one with Redis, and a
- * live run.
+ * Opens whole run directories of releases 0.7.0 to 0.9.0: a simulated run, one with Redis, and a
+ * live run. The live run of 0.9.0 has used the fast path, and a second one deterministic mode.
  */
 @Tag("slow")
 final class ReleasedRunsTest {
@@ -36,6 +38,7 @@ final class ReleasedRunsTest {
   static void unpack() throws IOException {
     unpack("0.7.0");
     unpack("0.8.0");
+    unpack("0.9.0");
   }
 
   private static void unpack(String release) throws IOException {
@@ -57,7 +60,11 @@ final class ReleasedRunsTest {
     "0.7.0/live, 24",
     "0.8.0/simulated, 21",
     "0.8.0/with-server, 16",
-    "0.8.0/live, 8"
+    "0.8.0/live, 8",
+    "0.9.0/simulated, 22",
+    "0.9.0/with-server, 16",
+    "0.9.0/live, 24",
+    "0.9.0/deterministic, 8"
   })
   void everyCommandOpensTheRun(String name, int operations, @TempDir Path out) {
     Path run = runs.resolve(name);
@@ -79,7 +86,9 @@ final class ReleasedRunsTest {
         "0.7.0/with-server",
         "0.7.0/live",
         "0.8.0/simulated",
-        "0.8.0/live"
+        "0.8.0/live",
+        "0.9.0/simulated",
+        "0.9.0/live"
       })
   void aHistoryOfFormat2LosesNothing(String name) throws IOException {
     Path edn = runs.resolve(name).resolve("history.edn");
@@ -111,6 +120,17 @@ final class ReleasedRunsTest {
     assertThat(replay.field("replay"))
         .isEqualTo("4 logs, %s inputs, 0 digests, read but not executed", inputs);
     assertThat(replay.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+  }
+
+  /** If the same inputs must give other effects, raise the formats in {@code InputEncoder}. */
+  @ParameterizedTest
+  @CsvSource({"live, 15564, 13", "deterministic, 20863, 18"})
+  void recordingsOfFormats9And10ReplayToTheirDigests(String name, int inputs, int digests) {
+    Invocation replay = Invocation.of("replay", runs.resolve("0.9.0").resolve(name));
+
+    assertThat(replay.field("replay"))
+        .isEqualTo("4 logs, %s inputs, %s digests, all the same as recorded", inputs, digests);
+    assertThat(replay.exitCode()).isZero();
   }
 
   /** Another version may give another digest. */
@@ -164,6 +184,32 @@ final class ReleasedRunsTest {
     assertThat(call.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(call.err()).contains("0.8.0", "start a new sweep");
     assertThat(sweep.resolve("runs.csv")).hasContent(before);
+  }
+
+  @Test
+  void aSweepOfFormat2GetsItsTablesAndPlotsAgain() throws IOException {
+    Path sweep = runs.resolve("0.9.0/sweep");
+    List<Map<String, String>> before = figures(sweep.resolve("points.csv"));
+    Files.delete(sweep.resolve("points.csv"));
+
+    Invocation call = Invocation.of("sweep", "--resume", sweep);
+
+    assertThat(call.exitCode()).as(call.err()).isZero();
+    assertThat(call.err()).contains("0 left");
+    assertThat(figures(sweep.resolve("points.csv")))
+        .zipSatisfy(before, (now, then) -> assertThat(now).containsAllEntriesOf(then));
+    assertThat(sweep.resolve("latency-throughput.svg")).isNotEmptyFile();
+  }
+
+  /** The rows without their commands, which name the sweep's directory. */
+  private static List<Map<String, String>> figures(Path table) throws IOException {
+    return SweepTables.read(table).stream()
+        .<Map<String, String>>map(row -> {
+          Map<String, String> rest = new TreeMap<>(row);
+          rest.remove("command");
+          return rest;
+        })
+        .toList();
   }
 
   private static String[] columns(Path table) throws IOException {

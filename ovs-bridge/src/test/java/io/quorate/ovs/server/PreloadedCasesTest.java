@@ -146,6 +146,12 @@ final class PreloadedCasesTest {
     return asReleased(Revision.THIRD);
   }
 
+  @TestFactory
+  @Tag("long")
+  List<DynamicTest> underTheFifthRevisionACaseSeesWhatItSawInItsRelease() throws IOException {
+    return asReleased(5);
+  }
+
   private List<DynamicTest> asReleased(int revision) throws IOException {
     ReleasedCases released = new ReleasedCases(SOURCES.resolve("revision" + revision + ".txt"));
     assertThat(names).containsAll(released.names());

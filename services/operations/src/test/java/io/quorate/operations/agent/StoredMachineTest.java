@@ -1,11 +1,15 @@
 package io.quorate.operations.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.Machine;
 import io.quorate.fabric.machines.Founding;
 import io.quorate.fabric.machines.MachineReport;
 import io.quorate.fabric.machines.Part;
+import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AgentFiles;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -47,5 +51,20 @@ final class StoredMachineTest {
     assertThat(state.hasLogs()).isTrue();
     assertThat(state.requestId()).isEqualTo("memcached");
     assertThat(state.shiftsNs()).isEqualTo(Map.of("S2-0-1.inputs", -60_000_000_000L));
+  }
+
+  /** This file is from another machine, which release 0.9.0 has started. */
+  @Test
+  void optionsOfFormat1AdmitOnlyTheSameServer() throws URISyntaxException {
+    AgentFiles stored =
+        new AgentFiles(
+            Path.of(Objects.requireNonNull(getClass().getResource("/machine-of-0.9.0")).toURI()));
+    LaunchOptions withTcp =
+        new LaunchOptions(PortKind.FFM, 1, false).withHosts(HostOptions.DEFAULT.withStreams());
+    ReplayOptions other = ReplayOptions.of(withTcp.withServers("./other", ""));
+
+    ReplayOptions.of(withTcp.withServers("./serve", "")).requireSameAsStored(stored);
+    assertThatThrownBy(() -> other.requireSameAsStored(stored))
+        .hasMessageContaining("with --server './serve'");
   }
 }
