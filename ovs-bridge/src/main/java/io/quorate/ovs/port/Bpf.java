@@ -50,10 +50,15 @@ public final class Bpf implements AutoCloseable {
   private static final int ATTACH_XDP = 37;
   private static final int XDP_FLAGS_SKB_MODE = 2;
 
+  private static final String USE_TCX = "use tcx, which Linux has from 6.6 on";
+  private static final int LOOPBACK_INDEX = 1;
   private static final int EBUSY = 16;
   private static final int BUSY_TRIES = 200;
   private static final int ATTRIBUTE_BYTES = 96;
   private static final int ELEMENT_BYTES_MAX = 64;
+
+  /** Before Linux 6.4, a log that is too long loses its end, which has the reason. */
+  private static final int LOG_BYTES = 1 << 24;
 
   private final long number = systemCallNumber();
   private final Arena arena = Arena.ofShared();
@@ -141,7 +146,7 @@ public final class Bpf implements AutoCloseable {
   /** Returns the descriptor of a program that the kernel has verified. */
   public int loadXdp(String name, long[] instructions) {
     describe(PROG_TYPE_XDP, name, instructions);
-    return keep(call(PROG_LOAD), "load an XDP program");
+    return load(PROG_LOAD, "load an XDP program");
   }
 
   /** The same for tc. {@code functions} has their first instructions; see {@link FunctionTypes}. */
@@ -149,7 +154,7 @@ public final class Bpf implements AutoCloseable {
     byte[] types = FunctionTypes.encoded();
     ints(0, 0, 0, 0, types.length);
     attribute.set(LONG, 0, arena.allocateFrom(ValueLayout.JAVA_BYTE, types).address());
-    int described = keep(call(BTF_LOAD), "describe a tc program");
+    int described = load(BTF_LOAD, "describe a tc program");
     int[] starts = new int[2 * functions.length];
     for (int i = 0; i < functions.length; i++) {
       starts[2 * i] = functions[i];
@@ -160,7 +165,29 @@ public final class Bpf implements AutoCloseable {
     attribute.set(Native.INT, 76, 2 * Integer.BYTES);
     attribute.set(LONG, 80, arena.allocateFrom(Native.INT, starts).address());
     attribute.set(Native.INT, 88, functions.length);
-    return keep(call(PROG_LOAD), "load a tc program");
+    return load(PROG_LOAD, "load a tc program");
+  }
+
+  /** The verifier's log is slow, so only a second try has one. A signal can fail the first try. */
+  private int load(int command, String action) {
+    int descriptor = call(command);
+    if (descriptor >= 0) {
+      return keep(descriptor, action);
+    }
+    String reason = Native.describe(Native.errno(state));
+    try (Arena brief = Arena.ofConfined()) {
+      MemorySegment log = brief.allocate(LOG_BYTES);
+      boolean isProgram = command == PROG_LOAD;
+      attribute.set(LONG, isProgram ? 32 : 8, log.address());
+      attribute.set(Native.INT, isProgram ? 28 : 20, LOG_BYTES);
+      attribute.set(Native.INT, 24, 1); // The level of the log.
+      descriptor = call(command);
+      String quotation = descriptor < 0 ? VerifierLog.quote(log.getString(0)) : "";
+      if (!quotation.isEmpty()) {
+        throw new PortException("cannot %s: %s, and %s".formatted(action, reason, quotation));
+      }
+      return keep(descriptor, action);
+    }
   }
 
   private void describe(int type, String name, long[] instructions) {
@@ -182,12 +209,18 @@ public final class Bpf implements AutoCloseable {
     demand(call(PROG_ATTACH), "attach a tc program to " + interfaceName);
   }
 
+  /** Throws unless this process can attach tc programs. */
+  public void requireTcx() {
+    ints(LOOPBACK_INDEX, ATTACH_TC_EGRESS);
+    demand(call(PROG_QUERY), USE_TCX);
+  }
+
   /** The descriptor of a variable of this size that {@link #keepAt} has kept; -1 for none. */
   public int variableKeptAt(int interfaceIndex, int bytes) {
     MemorySegment programs = arena.allocate(Native.INT, IDS_MAX);
     ints(interfaceIndex, ATTACH_TC_EGRESS, 0, 0, 0, 0, IDS_MAX);
     attribute.set(LONG, 16, programs.address());
-    demand(call(PROG_QUERY), "use tcx, which Linux has from 6.6 on");
+    demand(call(PROG_QUERY), USE_TCX);
     for (int program :
         programs.asSlice(0, 4L * attribute.get(Native.INT, 24)).toArray(Native.INT)) {
       MemorySegment maps = arena.allocate(Native.INT, IDS_MAX);

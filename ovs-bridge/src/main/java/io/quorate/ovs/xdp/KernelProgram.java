@@ -62,20 +62,43 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
     this.buffer = memory.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
     this.bell = new RingBuffer(bpf, Bpf.pageBytes());
     prepare();
-    this.watcher = load("quorate_watch", variable, 1);
-    int program = load("quorate_fast", variable, 0);
+    this.watcher = load(bpf, variable, bell, true);
+    int program = load(bpf, variable, bell, false);
     if (kept < 0) {
       bpf.keepAt(watcher, port, processEnd); // No host's reply leaves there.
     }
     bpf.attachTc(program, port, processEnd, true);
   }
 
-  private int load(String name, int variable, long watches) {
+  private static int load(Bpf bpf, int variable, RingBuffer bell, boolean watches) {
     long[] code = Bytecode.read();
     Bytecode.link(code, Bytecode.MEMORY, Assembler.MAP_VALUE, variable);
     Bytecode.link(code, Bytecode.BELL, Assembler.MAP_DESCRIPTOR, bell.descriptor());
-    Bytecode.link(code, Bytecode.WATCHES, 0, watches);
-    return bpf.loadTc(name, code, Bytecode.functions());
+    Bytecode.link(code, Bytecode.WATCHES, 0, watches ? 1 : 0);
+    return bpf.loadTc(watches ? "quorate_watch" : "quorate_fast", code, Bytecode.functions());
+  }
+
+  /** Why this process cannot use the program; empty if it can. The trial changes no interface. */
+  public static String obstacle() {
+    if (!System.getProperty("os.name").equals("Linux")) {
+      return "it needs Linux";
+    }
+    try (Bpf bpf = new Bpf()) {
+      requireOrderedGate(System.getProperty("os.arch"));
+      bpf.requireTcx();
+      verify(bpf);
+      return "";
+    } catch (PortException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  /** Gives both forms of the program to the verifier, which needs no tcx. */
+  static void verify(Bpf bpf) {
+    int variable = bpf.createVariable(Bytecode.MEMORY_BYTES);
+    RingBuffer bell = new RingBuffer(bpf, Bpf.pageBytes());
+    var _ = load(bpf, variable, bell, true);
+    var _ = load(bpf, variable, bell, false);
   }
 
   /**

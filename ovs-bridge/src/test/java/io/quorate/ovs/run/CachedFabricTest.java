@@ -1,14 +1,13 @@
 package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fixture.Patience;
+import io.quorate.ovs.BpfSupport;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.switchprocess.CacheLease;
-import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.Wait;
@@ -29,7 +28,7 @@ final class CachedFabricTest {
   @Test
   void theCacheCarriesRequestsYieldsToChangesAndEndsWithItsProcess() throws IOException {
     try (TestFabric fabric = TestFabric.killable("wan-three.yaml", LinkMode.DIRECT, "S2")) {
-      assumeTrue(fabric.live.datapath() == DatapathKind.XDP, "the fabric has no XDP cache");
+      BpfSupport.assumeCache();
       Patience.until("S2 has no cached entries", () -> entries(fabric) > 0);
       LiveResult result = fabric.run(Duration.ofSeconds(1), FaultSchedule.NONE, "kv:clients=1");
       assertThat(result.problems()).isEmpty();

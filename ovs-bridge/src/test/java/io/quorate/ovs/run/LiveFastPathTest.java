@@ -2,15 +2,14 @@ package io.quorate.ovs.run;
 
 import static io.quorate.ovs.run.LiveRunTest.assertFine;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.ovs.BpfSupport;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.LaunchOptions;
-import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +34,7 @@ final class LiveFastPathTest {
   @Test
   void aRunWithAHandOverAndAPauseIsRight() throws IOException {
     try (TestFabric fabric = TestFabric.killable(VOLATILE, LinkMode.DIRECT, "S2")) {
-      assumeTrue(fabric.live.datapath() == DatapathKind.XDP, "the fabric has no XDP");
+      BpfSupport.assumeFastPath();
       FaultSchedule faults =
           FaultSchedule.inOrder(
               List.of(
@@ -59,7 +58,7 @@ final class LiveFastPathTest {
             .replaceAll("(?m)^  disk:.*", "");
     Path file = Files.writeString(folder.resolve("five.yaml"), text);
     try (TestFabric fabric = new TestFabric(file.toString(), LinkMode.DIRECT)) {
-      assumeTrue(fabric.live.datapath() == DatapathKind.XDP, "the fabric has no XDP");
+      BpfSupport.assumeFastPath();
 
       assertFine(fabric.run(Asked.MOST, FaultSchedule.NONE, ONE_CLIENT + "200,bytes=500"));
 

@@ -1,6 +1,6 @@
 package io.quorate.ovs.xdp;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.fastpath.Bytecode;
 import io.quorate.fabric.fastpath.JournalEntry;
@@ -11,6 +11,7 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fixture.Patience;
+import io.quorate.ovs.BpfSupport;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.Bpf;
 import io.quorate.ovs.port.Interfaces;
@@ -57,7 +58,8 @@ final class KernelProgramTest {
   void bothSendTheSameFramesAndLeaveTheSameMemory() throws IOException {
     try (TestFabric fabric = new TestFabric("wan-three-fast.yaml", LinkMode.DIRECT)) {
       String obstacle = FastPathStatus.of(fabric.processes.answering().values()).obstacle();
-      assumeTrue(obstacle.isEmpty(), obstacle);
+      BpfSupport.assumeFastPath();
+      assertThat(obstacle).isEmpty();
       String namespace = "qt" + ProcessHandle.current().pid();
       Shell shell = new Shell(fabric.live.runDirectory());
       shell.run("ip", "netns", "add", namespace);

@@ -1,7 +1,6 @@
 package io.quorate.ovs.xdp;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.Flow;
@@ -11,6 +10,7 @@ import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Routes;
 import io.quorate.openflow.Detours;
 import io.quorate.openflow.SwitchTables;
+import io.quorate.ovs.BpfSupport;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
@@ -38,7 +38,7 @@ final class XdpCacheTest {
   @BeforeAll
   void build() {
     scratch = new Scratch();
-    assumeTrue(XdpCache.obstacle().isEmpty(), XdpCache::obstacle);
+    BpfSupport.assumeCache();
     // This fabric has no BFD, whose frames would add to the counters.
     live = scratch.up("calm/wan-three", Scratch.options().withLinks(LinkMode.DIRECT));
     tapped = new TappedSwitch(live, "S1");

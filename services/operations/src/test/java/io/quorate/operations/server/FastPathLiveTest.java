@@ -1,13 +1,13 @@
 package io.quorate.operations.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fixture.Patience;
 import io.quorate.hosts.driver.HostEvent;
 import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.ovs.BpfSupport;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
@@ -46,7 +46,8 @@ final class FastPathLiveTest {
         new TestFabric(
             "wan-three-fast.yaml", LinkMode.DIRECT, TestFabric.killed("S1", "S2", "S3"), options);
     String obstacle = FastPathStatus.of(fabric.processes.answering().values()).obstacle();
-    assumeTrue(obstacle.isEmpty(), obstacle);
+    BpfSupport.assumeFastPath();
+    assertThat(obstacle).isEmpty();
     awaitInStep();
     try (MemcachedClient client = client("c1", fabric.live.fabric().service().ipv4())) {
       assertThat(client.ask(MemcachedClient.set("count", "0"))).isEqualTo("STORED");
