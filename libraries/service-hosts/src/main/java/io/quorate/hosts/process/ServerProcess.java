@@ -224,6 +224,7 @@ public final class ServerProcess implements AutoCloseable {
     }
     boolean hasRun = !hangs && !NOT_RUN.contains(process.exitValue());
     String advice = hasRun ? command.start().adviceOnRevision() : "";
+    advice += AppArmor.ofThisMachine().explain(command.command());
     // A program outside the library's control may print after the library's refusal.
     for (String each : lines.reversed()) {
       String said = Printable.line(each.replaceFirst("^.*?" + LibraryLines.PREFIX, ""));

@@ -1,10 +1,13 @@
 package io.quorate.operations.doctor;
 
+import io.quorate.hosts.process.AppArmor;
 import io.quorate.operations.server.ImageScript;
 import io.quorate.ovs.edge.KernelSupport;
+import io.quorate.ovs.port.VerifierLog;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.SystemPrograms;
+import io.quorate.ovs.xdp.KernelProgram;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -43,7 +46,8 @@ record MachineCheck(Checkup checkup) {
     nativeAccess();
     ownNamespace();
     kernelDatapath();
-    xdpCache();
+    bpfPrograms();
+    appArmor();
     netem();
     tcpEdge();
     criu();
@@ -144,18 +148,36 @@ record MachineCheck(Checkup checkup) {
           "kernel-datapath",
           "openvswitch",
           "the kernel module is not loaded; live fabrics use the userspace datapath, and so"
-              + " must Mininet: mn --switch ovs,datapath=user");
+              + " must Mininet: mn --switch ovs,datapath=user,failMode=standalone --controller none");
     }
   }
 
-  private void xdpCache() {
-    String obstacle = DatapathKind.XDP.obstacle();
-    if (!obstacle.isEmpty()) {
-      checkup.note(
-          "xdp-cache",
+  private void bpfPrograms() {
+    bpfProgram(
+        "xdp-cache",
+        DatapathKind.XDP.obstacle(),
+        "live fabrics will send every frame through ovs-vswitchd, which is several times slower");
+    bpfProgram(
+        "fast-path",
+        KernelProgram.obstacle(),
+        "without the fast path, the switches' processes will handle every request, which is slower");
+  }
+
+  private void bpfProgram(String kind, String obstacle, String effect) {
+    if (VerifierLog.isQuotedIn(obstacle)) {
+      checkup.warning(
+          kind,
           "kernel",
-          obstacle
-              + "; live fabrics will send every frame through ovs-vswitchd, which is several times slower");
+          obstacle + "; " + effect,
+          "report this as a bug of Quorate on Linux " + System.getProperty("os.version"));
+    } else if (!obstacle.isEmpty()) {
+      checkup.note(kind, "kernel", obstacle + "; " + effect);
+    }
+  }
+
+  private void appArmor() {
+    for (AppArmor.Confined each : AppArmor.ofThisMachine().knownServers()) {
+      checkup.warning("apparmor", each.program().toString(), each.problem(), each.remedy());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.quorate.operations.qualify;
 
 import io.quorate.base.unit.TimeUnits;
+import io.quorate.hosts.process.AppArmor;
 import io.quorate.hosts.process.LibraryLines;
 import io.quorate.hosts.process.StartOptions;
 import io.quorate.hosts.qualify.LabFailure;
@@ -109,6 +110,10 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
    * Quorate preloads into the server, and the server's own last line if that line came later.
    */
   String words() {
+    return lastLines() + AppArmor.ofThisMachine().explain(lab.subject.server());
+  }
+
+  private String lastLines() {
     List<String> said = box.libraryLines();
     String last = box.lastWords();
     if (said.isEmpty()) {

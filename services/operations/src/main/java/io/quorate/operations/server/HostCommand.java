@@ -1,5 +1,6 @@
 package io.quorate.operations.server;
 
+import io.quorate.hosts.process.AppArmor;
 import io.quorate.hosts.process.StartOptions;
 import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.ServerFolder;
@@ -45,6 +46,7 @@ final class HostCommand implements Server {
 
   private final Deployment live;
   private final Path namespace;
+  private final String command;
   private final ServerOutput output;
   private final boolean isPreloaded;
   private final Process process;
@@ -68,6 +70,7 @@ final class HostCommand implements Server {
       String command,
       Map<String, String> variables) {
     this.live = live;
+    this.command = command;
     this.namespace = live.hostNamespace(on.host().name());
     Path file = ServerOutput.fileOf(live.runDirectory(), on.host().name());
     this.output = ServerOutput.next(file);
@@ -197,7 +200,8 @@ final class HostCommand implements Server {
 
   @Override
   public String lastWords() {
-    return obstacle().isEmpty() ? output.lastWords() : obstacle();
+    return (obstacle().isEmpty() ? output.lastWords() : obstacle())
+        + AppArmor.ofThisMachine().explain(command);
   }
 
   @Override

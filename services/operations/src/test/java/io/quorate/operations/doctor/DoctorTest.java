@@ -91,7 +91,7 @@ final class DoctorTest {
 
     assertThat(examine(SystemPrograms.ofThisProcess()))
         .filteredOn(each -> each.severity() != Finding.Severity.NOTE)
-        .filteredOn(each -> !each.kind().equals("mininet-python"))
+        .filteredOn(each -> !List.of("mininet-python", "apparmor").contains(each.kind()))
         .filteredOn(this::ours)
         .isEmpty();
     live.down();
