@@ -111,6 +111,13 @@ def command(*words):
     return subprocess.run([LAUNCHER, *map(str, words)], capture_output=True, text=True, check=False)
 
 
+def on_this_kernel(mn):
+    """A line of the manual that starts Mininet, with what the manual adds for a kernel without the module."""
+    page = (Path(__file__).parents[4] / "docs/run/attach.md").read_text()
+    options = re.search(r"`(--switch ovs,datapath=user[^`]*)`", page)[1]
+    return mn if Path("/sys/module/openvswitch").exists() else f"{mn.strip()} {options}"
+
+
 class Case(unittest.TestCase):
     def start(self, words, starter=subprocess.Popen, **options):
         process = starter(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **options)
@@ -220,7 +227,7 @@ class AsTheManualSays(Case):
         steps = steps.replace("socat -t 2", "socat -t 5")
         for line in re.findall(r"(?m)^    (.*)", steps):
             if line.startswith("sudo mn "):
-                mn = self.start(line.split()[1:], stdin=subprocess.PIPE)
+                mn = self.start(on_this_kernel(line).split()[1:], stdin=subprocess.PIPE)
                 self.read_until(mn, "mininet> ")
             elif line.startswith("sudo ./quorate "):
                 attach = self.start([LAUNCHER, *line.split()[2:]], start_new_session=True)

@@ -9,7 +9,7 @@ import textwrap
 import unittest
 from pathlib import Path
 
-from test_attach import LAUNCHER, Case, await_that
+from test_attach import LAUNCHER, Case, await_that, on_this_kernel
 
 ROOT = Path(__file__).parents[4]
 
@@ -29,7 +29,7 @@ def bash(lines):
     return ["bash", "-ec", lines.replace("sudo ", "")]
 
 
-class Pages(Case):
+class Typing(Case):
     def setUp(self):
         subprocess.run(["mount", "-t", "tmpfs", "none", "/run"], check=True)
         del os.environ["QUORATE_RUN"]
@@ -54,6 +54,8 @@ class Pages(Case):
             else:
                 self.assertIn(line, printed)
 
+
+class Pages(Typing):
     def test_doctor(self):
         self.type(block("run/doctor.md", "doctor"))
 
@@ -116,7 +118,7 @@ class Pages(Case):
 
     def test_attach(self):
         page = "run/attach.md"
-        mn = self.start(bash(block(page, "sudo mn")), stdin=subprocess.PIPE)
+        mn = self.start(bash(on_this_kernel(block(page, "sudo mn"))), stdin=subprocess.PIPE)
         self.read_until(mn, "mininet> ")
         *timed, endless = block(page, "until Ctrl-C").splitlines()
         for line in timed:
@@ -129,7 +131,8 @@ class Pages(Case):
 
     def test_attach_redis(self):
         page = "run/attach.md"
-        mn = self.start(bash(block(page, "sudo mn").replace("linear,3", "linear,4")), stdin=subprocess.PIPE)
+        line = on_this_kernel(block(page, "sudo mn").replace("linear,3", "linear,4"))
+        mn = self.start(bash(line), stdin=subprocess.PIPE)
         self.read_until(mn, "mininet> ")
         self.type_into(mn, block(page, "preload"))
         for host in "h2", "h3", "h4":
