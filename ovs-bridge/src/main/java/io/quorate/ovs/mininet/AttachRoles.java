@@ -40,6 +40,7 @@ final class AttachRoles {
   private final Mininet found;
   private final AttachOptions options;
   private final List<String> segment;
+  private final HostInterfaces interfaces;
   private final List<FoundHost> hosts;
   private final List<String> voters;
   private final List<FoundHost> clients;
@@ -57,16 +58,29 @@ final class AttachRoles {
     refuseTwice("switch", options.namedSwitches());
     refuseTwice("host", concat(options.clients(), options.hosts()));
     this.segment = chooseSegment(graph);
-    this.hosts = oneInterfaceEach();
+    this.interfaces = new HostInterfaces(found, segment);
+    this.hosts = interfaces.first();
     this.voters = options.switches().isEmpty() ? chooseVoters() : options.switches();
     if (!voters.contains(leader())) {
       throw new TopologyException(
           "the leader %s runs no replica; give --leader one of %s"
               .formatted(leader(), String.join(", ", voters)));
     }
-    this.clients = options.clients().isEmpty() ? chooseClients() : named(options.clients());
-    this.servers = options.hosts().isEmpty() ? chooseServers() : named(options.hosts());
-    servers.forEach(this::refuseRemote);
+    List<FoundHost> asking =
+        options.clients().isEmpty() ? chooseClients() : named(options.clients());
+    List<FoundHost> serving =
+        options.hosts().isEmpty() ? chooseServers(asking) : named(options.hosts());
+    serving.forEach(this::refuseRemote);
+    String target =
+        options.serviceAddress().isEmpty()
+            ? serving.getFirst().end().ipv4()
+            : options.serviceAddress();
+    this.clients = asking.stream().map(each -> interfaces.ofClient(each, target)).toList();
+    FoundHost asker = clients.getFirst();
+    this.servers =
+        serving.stream()
+            .map(each -> interfaces.ofServer(each, asker, options.servicePort()))
+            .toList();
     clients.stream()
         .filter(each -> !isOnSegment(each))
         .forEach(each -> gateways.put(each.name(), findGateway(each)));
@@ -89,11 +103,26 @@ final class AttachRoles {
   /** That of what the options name, or else the one with the most hosts. */
   private List<String> chooseSegment(SwitchGraph graph) {
     List<String> named = options.namedSwitches();
+    Map<String, Integer> sizes = new LinkedHashMap<>();
+    found.switches().forEach(each -> sizes.put(each, graph.joinedTo(each).size()));
+    // A host counts in its largest segment only, and so not in a management network.
+    List<FoundHost> counted =
+        found.hosts().stream()
+            .map(FoundHost::name)
+            .distinct()
+            .flatMap(name ->
+                found
+                    .interfacesOf(name)
+                    .min(Comparator.comparingInt(end -> -sizes.getOrDefault(end.switchName(), 0)))
+                    .stream())
+            .toList();
     Optional<String> given =
         Stream.of(
                 named.stream(),
                 Stream.of(options.leader()),
-                options.hosts().stream().flatMap(this::interfacesOf).map(FoundHost::switchName))
+                options.hosts().stream()
+                    .flatMap(name -> counted.stream().filter(each -> each.name().equals(name)))
+                    .map(FoundHost::switchName))
             .flatMap(each -> each)
             .filter(found.switches()::contains)
             .findFirst();
@@ -103,7 +132,7 @@ final class AttachRoles {
             .orElseGet(() ->
                 found.switches().stream()
                     .map(graph::joinedTo)
-                    .min(Comparator.comparingLong(each -> -hostsOn(each)))
+                    .min(Comparator.comparingLong(each -> -hostsOn(counted, each)))
                     .orElseThrow());
     for (String each : named) {
       if (!chosen.contains(each)) {
@@ -115,8 +144,8 @@ final class AttachRoles {
     return chosen;
   }
 
-  private long hostsOn(Collection<String> switches) {
-    return found.hosts().stream()
+  private static long hostsOn(List<FoundHost> hosts, Collection<String> switches) {
+    return hosts.stream()
         .filter(each -> !each.routes() && switches.contains(each.switchName()))
         .count();
   }
@@ -127,7 +156,7 @@ final class AttachRoles {
         Stream.of(
                 Stream.of(options.leader()),
                 named(options.hosts()).stream().map(FoundHost::switchName),
-                segment.stream().filter(each -> hostsOn(List.of(each)) > 0),
+                segment.stream().filter(each -> hostsOn(found.hosts(), List.of(each)) > 0),
                 segment.stream())
             .flatMap(each -> each)
             .filter(each -> segment.contains(each) && !options.namedSwitches().contains(each))
@@ -143,21 +172,8 @@ final class AttachRoles {
 
   // ---------------------------------------------------------------- hosts
 
-  private Stream<FoundHost> interfacesOf(String host) {
-    return found.hosts().stream().filter(each -> each.name().equals(host));
-  }
-
-  private List<FoundHost> oneInterfaceEach() {
-    return found.hosts().stream()
-        .map(FoundHost::name)
-        .distinct()
-        .flatMap(
-            name -> interfacesOf(name).min(Comparator.comparing(end -> !isOnSegment(end))).stream())
-        .toList();
-  }
-
   private boolean isOnSegment(FoundHost host) {
-    return segment.contains(host.switchName());
+    return interfaces.isOnSegment(host);
   }
 
   private List<FoundHost> named(List<String> names) {
@@ -207,8 +223,8 @@ final class AttachRoles {
   }
 
   /** Those at the replicas; if these have none, one host each at a few other switches. */
-  private List<FoundHost> chooseServers() {
-    List<FoundHost> left = free(each -> isOnSegment(each) && !clients.contains(each));
+  private List<FoundHost> chooseServers(List<FoundHost> asking) {
+    List<FoundHost> left = free(each -> isOnSegment(each) && !asking.contains(each));
     List<FoundHost> chosen =
         firstOfEachSwitch(
             left.stream().filter(this::isAtReplica).toList(),
@@ -244,7 +260,11 @@ final class AttachRoles {
   /** Requests are taken to come by the router that a service host would send its replies to. */
   private FoundHost findGateway(FoundHost client) {
     FoundHost server = servers.getFirst();
-    String hop = found.nextHop(server, client.end().ipv4()).orElse("");
+    String hop =
+        found
+            .route(server, HostRoute.replies(client.end().ipv4(), options.servicePort()))
+            .map(HostRoute::gateway)
+            .orElse("");
     return found.hosts().stream()
         .filter(each -> isOnSegment(each) && each.end().ipv4().equals(hop))
         .findFirst()
@@ -286,7 +306,11 @@ final class AttachRoles {
     }
     for (FoundHost client : clients) {
       FoundHost entry = gateways.getOrDefault(client.name(), client);
-      boolean routed = found.nextHop(client, serviceAddress).isPresent();
+      boolean routed =
+          found
+              .route(client, HostRoute.to(serviceAddress))
+              .filter(route -> entry.equals(client) || route.uses(client.end()))
+              .isPresent();
       if (!entry.end().isInNetwork(serviceAddress) && (!routed || !entry.equals(client))) {
         throw new TopologyException(
             "the subnet of %s (%s/%s) does not contain %s; give --service an address in that subnet"
@@ -294,8 +318,8 @@ final class AttachRoles {
                     entry.name(), entry.end().ipv4(), entry.end().prefixBits(), serviceAddress));
       } else if (!routed) {
         throw new TopologyException(
-            "%s has no route to %s; add one, or name other --clients"
-                .formatted(client.name(), serviceAddress));
+            "%s has no route to %s by %s; add one, or name other --clients"
+                .formatted(client.name(), serviceAddress, client.end().name()));
       }
     }
   }

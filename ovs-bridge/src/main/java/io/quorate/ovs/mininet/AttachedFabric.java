@@ -100,7 +100,7 @@ public final class AttachedFabric implements Deployment {
       attached.tree = discovery.tree();
       attached.ordered = new OrderedLinks(shell, fabric, needsOrder);
       try {
-        attached.build(options.cache());
+        attached.build(options.cache(), PinnedRoutes.of(discovery));
       } catch (TopologyException e) {
         discovery.tree().close();
         attached.orderedLinks().close();
@@ -123,7 +123,7 @@ public final class AttachedFabric implements Deployment {
 
   // ---------------------------------------------------------------- coming and going
 
-  private void build(boolean hasCache) {
+  private void build(boolean hasCache, List<PinnedRoutes> routes) {
     try {
       RunUser.closeToOthers(directory);
       Files.createDirectories(RunFile.LOGS.in(directory));
@@ -141,6 +141,7 @@ public final class AttachedFabric implements Deployment {
         each.setOffload(shell, "off");
       }
     }
+    routes.forEach(each -> each.install(shell, undo -> remember(state.with(undo))));
     orderedLinks().secure(links(), this::namespace, undo -> remember(state.with(undo)));
     tree().publishIn(directory, links().trunks());
     remember(state.readyNow(hasCache ? links().cacheable(fabric) : Map.of()));

@@ -7,6 +7,7 @@ import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,7 @@ public final class Mininet {
   private static final Path PROC = Path.of("/proc");
   private static final Pattern INTERFACE = Pattern.compile("([^,]+),([0-9]+),(?:peer=(\\S+))?.*");
   private static final Pattern VIA = Pattern.compile(" via (\\S+)");
+  private static final Pattern LOCAL = Pattern.compile("(?m)^local (\\S+)");
   private static final String MARK = "mininet:";
 
   /** A port of a bridge; {@code name} is that of its interface. */
@@ -62,14 +65,16 @@ public final class Mininet {
    * One interface of a node that has an IPv4 address.
    *
    * @param port null if the interface does not lead to a bridge
-   * @param routes true if the node forwards packets between its interfaces
+   * @param routes true if the node forwards packets, and is another node's gateway
+   * @param hasOthers true if the node has further interfaces, of whatever kind
    */
   record FoundHost(
       String name,
       RunningProcess process,
       NetworkInterface end,
       @Nullable Port port,
-      boolean routes) {
+      boolean routes,
+      boolean hasOthers) {
 
     /** Empty if it is on none. */
     String switchName() {
@@ -114,6 +119,7 @@ public final class Mininet {
     }
     readPorts(ovs);
     nodes.forEach(this::readHost);
+    findRouters();
     hosts.sort(Comparator.comparing(FoundHost::name, BY_NAME));
   }
 
@@ -180,6 +186,10 @@ public final class Mininet {
     return hosts;
   }
 
+  Stream<FoundHost> interfacesOf(String host) {
+    return hosts.stream().filter(each -> each.name.equals(host));
+  }
+
   /** The node or interface that has an address, also in the switches' namespace, as a NAT is. */
   Optional<String> ownerOf(String address) {
     return hosts.stream()
@@ -193,11 +203,17 @@ public final class Mininet {
                 .findFirst());
   }
 
-  /** The router by which a host reaches an address, or that address itself; empty for no route. */
-  Optional<String> nextHop(FoundHost from, String address) {
-    Shell.Outcome route = shell.attemptIn(from.namespace(), "", "ip route get " + address);
-    Matcher via = VIA.matcher(route.output());
-    return route.exit() != 0 ? Optional.empty() : Optional.of(via.find() ? via.group(1) : address);
+  /** How a host would send the packets of a {@link HostRoute#lookUp selector}. */
+  Optional<HostRoute> route(FoundHost from, String selector) {
+    return HostRoute.lookUp(shell, from.namespace(), selector);
+  }
+
+  /** True if a UDP server is bound to the address of just this interface. */
+  boolean listensOn(FoundHost host, int port) {
+    return shell
+        .attemptIn(host.namespace(), "", "ss -Hlun")
+        .output()
+        .contains(" %s:%s ".formatted(host.end.ipv4(), port));
   }
 
   /** The veth pairs and patches that join two bridges. */
@@ -234,11 +250,41 @@ public final class Mininet {
     all.forEach(end -> portOf(end).ifPresent(hostPorts::add));
     List<NetworkInterface> ends =
         all.stream().filter(end -> end.hasPeer() && !end.ipv4().isEmpty()).toList();
-    boolean routes =
-        ends.size() > 1
-            && shell.attemptIn(own, "", "cat /proc/sys/net/ipv4/ip_forward").output().contains("1");
-    ends.forEach(
-        end -> hosts.add(new FoundHost(name, process, end, portOf(end).orElse(null), routes)));
+    long usable =
+        all.stream()
+            .filter(each -> !each.name().equals("lo") && (each.running() || !each.ipv4().isEmpty()))
+            .count();
+    for (NetworkInterface end : ends) {
+      hosts.add(new FoundHost(name, process, end, portOf(end).orElse(null), false, usable > 1));
+    }
+  }
+
+  /** Forwarding alone makes no router, because each namespace inherits it where Docker runs. */
+  private void findRouters() {
+    if (hosts.stream().noneMatch(FoundHost::hasOthers)) {
+      return;
+    }
+    Map<Path, String> tables = new LinkedHashMap<>();
+    for (FoundHost each : hosts) {
+      tables.computeIfAbsent(
+          each.namespace(), at -> shell.attemptIn(at, "", "ip -4 route show table all").output());
+    }
+    List<String> gateways = addresses(VIA, String.join("\n", tables.values()));
+    hosts.replaceAll(each -> {
+      boolean routes =
+          each.hasOthers
+              && addresses(LOCAL, tables.getOrDefault(each.namespace(), "")).stream()
+                  .anyMatch(gateways::contains)
+              && shell
+                  .attemptIn(each.namespace(), "", "cat /proc/sys/net/ipv4/ip_forward")
+                  .output()
+                  .contains("1");
+      return new FoundHost(each.name, each.process, each.end, each.port, routes, each.hasOthers);
+    });
+  }
+
+  private static List<String> addresses(Pattern word, String routes) {
+    return word.matcher(routes).results().map(each -> each.group(1)).toList();
   }
 
   private Optional<Port> portOf(NetworkInterface end) {
@@ -254,7 +300,9 @@ public final class Mininet {
     for (long pid : RunningProcess.pids()) {
       for (String word : RunningProcess.read(pid, "cmdline").split("\0", -1)) {
         if (word.startsWith(MARK)) {
-          names.put(pid, word.substring(MARK.length()));
+          // What is read is bytes, one a character.
+          byte[] name = word.substring(MARK.length()).getBytes(StandardCharsets.ISO_8859_1);
+          names.put(pid, new String(name, StandardCharsets.UTF_8));
         }
       }
     }
