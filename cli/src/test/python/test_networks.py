@@ -120,7 +120,7 @@ def read_state():
     script += f"sh -c '{settings}' none\n"
     for pid, name in re.findall(r"(\d+) .* mininet:([hcr]\w+)$", shell("ps -eo pid,args"), re.MULTILINE):
         script += f"nsenter -t {pid} -n sh -c '{settings}' {name}\n"
-    return re.sub(r"direct_packets_stat \d+", "", shell(script))
+    return re.sub(r"direct_packets_stat \d+|gc_timer +[\d.]+", "", shell(script))
 
 
 class Network(Case):
@@ -361,6 +361,14 @@ class Faults(Network):
         self.assertEqual(command("attach", "--clean").returncode, 0)
         self.assertEqual(state(), before)
         await_that(lambda: net.pingAll(timeout="1") == 0)
+
+    def test_a_frame_that_never_comes_is_left_out(self) -> None:
+        self.network(LinearTopo(3))
+        faults = self.faults(*(f"at: 0s, frames: {{link: s1-s2, drop: [{each}]}}" for each in ("s1/900000", "s2/1")))
+        result = command("attach", "--mininet", "--duration", "3s", "--out", "run", *faults.split())
+        self.assertEqual(result.returncode, 3, result.stdout + result.stderr)
+        figures = json.loads(Path("run/live.json").read_text())["figures"]
+        self.assertEqual((figures["faults"], figures["left out"]), ("1", "1 of 2 faults, whose turn did not come"))
 
     def test_random_faults_go_on_in_the_simulator(self):
         self.network(LinearTopo(3))

@@ -37,6 +37,7 @@ final class AttachNetworksIT extends BesideMininet {
         "Baselines.test_the_leader_fails_among_switches_with_several_hosts_or_none",
         "Baselines.test_clean_removes_the_shaped_links_and_hosts",
         "Faults.test_clean_undoes_the_faults_of_links",
+        "Faults.test_a_frame_that_never_comes_is_left_out",
         "Faults.test_random_faults_go_on_in_the_simulator"
       })
   void rolesPathsAndFaults(String name) throws IOException, InterruptedException {

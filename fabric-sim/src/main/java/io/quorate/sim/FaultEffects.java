@@ -48,6 +48,13 @@ final class FaultEffects {
         || (fault instanceof Fault.OfLink on && !cables.containsKey(on.link()));
   }
 
+  /** True for an active fault of particular frames, none of which has come. */
+  boolean hasMissed(Fault fault) {
+    return fault instanceof Fault.Frames frames
+        && !cable(frames.link()).forth().hasStruck(frames)
+        && !cable(frames.link()).back().hasStruck(frames);
+  }
+
   /** Begins or ends a fault. An instant one only begins. */
   void apply(Fault fault, boolean on) {
     switch (fault) {

@@ -62,6 +62,7 @@ public final class FaultInjection implements EventTarget {
   private final List<Entry> entries = new ArrayList<>();
   private final Moments moments;
   private final List<Fault> begun = new ArrayList<>();
+  private long missedCount;
 
   /**
    * Every fault that was scheduled in this run, in the schedule's order. Faults stay in this list
@@ -294,6 +295,11 @@ public final class FaultInjection implements EventTarget {
     return begun.size();
   }
 
+  /** Of the faults that have begun, those that ended before any frame that they name had come. */
+  public long missedCount() {
+    return missedCount;
+  }
+
   /** One of the faults that have begun, in their order. A fault counts before it takes effect. */
   public Fault begun(int index) {
     return begun.get(index);
@@ -377,6 +383,7 @@ public final class FaultInjection implements EventTarget {
 
   private void end(Entry entry) {
     entry.stage = Stage.OVER;
+    missedCount += effects.hasMissed(entry.timed.fault()) ? 1 : 0;
     effects.apply(entry.timed.fault(), false);
     watcher.ended(entry.timed);
     moments.ended(entry.written.fault(), entry.timed.fault());

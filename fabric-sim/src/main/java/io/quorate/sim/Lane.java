@@ -3,6 +3,7 @@ package io.quorate.sim;
 import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.link.Impairment;
 import io.quorate.fabric.link.Medium;
@@ -238,6 +239,10 @@ public final class Lane implements EventTarget, Medium.Arrivals {
   /** What acts on this lane now. */
   public List<Impairment> impairments() {
     return medium.impairments();
+  }
+
+  boolean hasStruck(Fault.Frames fault) {
+    return medium.hasStruck(fault);
   }
 
   long lastArrivalNs() {

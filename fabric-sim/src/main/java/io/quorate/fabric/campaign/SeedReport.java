@@ -92,6 +92,12 @@ record SeedReport(
         begun.add(byWords.get(words));
       }
     }
+    // The surplus are faults whose frames never came.
+    for (int at = begun.size() - 1; at >= 0 && begun.size() > result.count(Figure.FAULTS); at--) {
+      if (begun.get(at) instanceof Fault.Frames) {
+        begun.remove(at);
+      }
+    }
     return begun;
   }
 

@@ -133,7 +133,7 @@ final class NetworkRun implements Simulation {
     figures.put(Figure.PACKET_OUTS, recorder.count(Message.PACKET_OUT));
     figures.put(Figure.BUNDLES, recorder.count(Message.BUNDLE));
     figures.put(Figure.RECONNECTS, recorder.count(Message.CONNECT));
-    figures.put(Figure.FAULTS, faults.begunCount());
+    figures.put(Figure.FAULTS, faults.begunCount() - faults.missedCount());
     figures.put(Figure.EVENTS, network.simulator().eventCount());
     figures.put(Figure.END_NS, nowNs());
     return figures;

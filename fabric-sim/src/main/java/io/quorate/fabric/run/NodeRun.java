@@ -223,7 +223,7 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
     figures.put(Figure.ELECTIONS, elections);
     figures.put(Figure.SNAPSHOTS, cluster.catchUps());
     figures.put(Figure.RESTORES, cluster.restores());
-    figures.put(Figure.FAULTS, faults.begunCount());
+    figures.put(Figure.FAULTS, faults.begunCount() - faults.missedCount());
     figures.put(Figure.SLOTS, cluster.commands());
     figures.put(Figure.EVENTS, simulator.eventCount());
     figures.put(Figure.END_NS, nowNs());

@@ -162,7 +162,9 @@ final class RunEvaluator {
     figures.put(Figure.CHANGES_ACTIVE, changes(ChangeWatch::active));
     figures.put(Figure.CHANGES_UNDER_WAY, changes(ChangeWatch::leadersLost));
     figures.put(Figure.CHANGE_VOTES_FOUND, counted(Counters::changeVotesFound));
-    figures.put(Figure.FAULTS, context.serviceRuns.getFirst().watch.faultsBegun());
+    figures.put(
+        Figure.FAULTS,
+        context.serviceRuns.getFirst().watch.faultsBegun() - context.faults.missedCount());
     figures.put(Figure.SLOTS, context.counted(each -> each.tally().slots()));
     figures.put(Figure.NOOPS, context.counted(each -> each.tally().noops()));
     figures.put(Figure.REPEATED, context.counted(each -> each.tally().repeated()));

@@ -11,6 +11,7 @@ import io.quorate.ovs.link.LinkRequest.Detach;
 import io.quorate.ovs.link.LinkRequest.End;
 import io.quorate.ovs.link.LinkRequest.Figures;
 import io.quorate.ovs.link.LinkRequest.Heal;
+import io.quorate.ovs.link.LinkRequest.Missed;
 import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,6 +61,11 @@ public final class LinkControl implements AutoCloseable {
   /** Ends a fault that {@link #begin} began; others continue. */
   public void end(long number) {
     var _ = send(new End(number), ControlSocket.Done.class);
+  }
+
+  /** True if this active fault names particular frames, none of which has come. */
+  public boolean hasMissed(long number) {
+    return send(new Missed(number), Missed.Answer.class).missed();
   }
 
   public void heal() {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies faults to the relay's links. Overlapping faults compose and end independently. Must not
@@ -55,6 +56,11 @@ final class LinkFaults {
     }
     apply(fault, false);
     active.remove(number);
+  }
+
+  /** True for an active fault of particular frames, none of which has come. */
+  synchronized boolean hasMissed(@Nullable Fault fault) {
+    return fault instanceof Fault.Frames frames && !relay.ask(() -> relay.hasStruck(frames)).join();
   }
 
   synchronized void healAll() {

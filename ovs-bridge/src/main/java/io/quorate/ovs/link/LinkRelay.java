@@ -2,6 +2,7 @@ package io.quorate.ovs.link;
 
 import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.link.Impairment;
 import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.Poller;
@@ -245,6 +246,11 @@ public final class LinkRelay implements Runnable, AutoCloseable {
     } else {
       lane.medium().lift(impairment);
     }
+  }
+
+  /** On the relay's thread: true if this active fault has harmed a frame. */
+  boolean hasStruck(Fault.Frames fault) {
+    return lanesOf(fault.link()).stream().anyMatch(each -> each.medium().hasStruck(fault));
   }
 
   /** On the relay's thread: whether a link has a carrier; frames on it are lost when it goes. */

@@ -21,6 +21,11 @@ sealed interface LinkRequest {
 
   record End(long number) implements LinkRequest {}
 
+  /** Asks whether an active fault names particular frames, none of which has come. */
+  record Missed(long number) implements LinkRequest {
+    record Answer(boolean missed) {}
+  }
+
   /** Ends all faults. */
   record Heal() implements LinkRequest {}
 

@@ -15,6 +15,7 @@ import io.quorate.ovs.link.LinkRequest.Detach;
 import io.quorate.ovs.link.LinkRequest.End;
 import io.quorate.ovs.link.LinkRequest.Figures;
 import io.quorate.ovs.link.LinkRequest.Heal;
+import io.quorate.ovs.link.LinkRequest.Missed;
 import io.quorate.trunk.socket.ControlSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ final class LinkServer {
         faults.end(number);
         yield new ControlSocket.Done();
       }
+      case Missed(long number) -> new Missed.Answer(faults.hasMissed(faults.active().get(number)));
       case Heal() -> {
         faults.healAll();
         yield new ControlSocket.Done();

@@ -46,6 +46,11 @@ public final class ReflectingRelay implements AutoCloseable {
     faults.apply(fault, on);
   }
 
+  /** True for an active fault of particular frames, none of which has come. */
+  public boolean hasMissed(Fault fault) {
+    return faults.hasMissed(fault);
+  }
+
   /** What each direction has done. Call it after {@link #close}, when the counters rest. */
   public List<LaneFigures> figures() {
     return figures;

@@ -38,6 +38,7 @@ final class AttachedLinkFaults implements AutoCloseable {
   private final Map<Link, List<Diversion>> diversions = new LinkedHashMap<>();
   private final Map<Link, Integer> active = new HashMap<>();
   private final ReflectingRelay relay;
+  private long missed;
 
   /** Prepares the links that the schedule harms, and delays those that the attachment does. */
   AttachedLinkFaults(AttachedFabric attached, FaultSchedule schedule, long seed) {
@@ -99,6 +100,7 @@ final class AttachedLinkFaults implements AutoCloseable {
   }
 
   void apply(Fault fault, boolean on) {
+    missed += !on && relay.hasMissed(fault) ? 1 : 0;
     relay.apply(fault, on);
     struck(attached.fabric(), fault).forEach(link -> divert(link, on));
   }
@@ -107,6 +109,11 @@ final class AttachedLinkFaults implements AutoCloseable {
     if (active.merge(link, on ? 1 : -1, Integer::sum) == (on ? 1 : 0)) {
       Objects.requireNonNull(diversions.get(link)).forEach(each -> attached.divert(each, on));
     }
+  }
+
+  /** The faults that ended before any frame that they name had come. */
+  long missed() {
+    return missed;
   }
 
   /** Stops the relay, and returns the frames that it has lost. */

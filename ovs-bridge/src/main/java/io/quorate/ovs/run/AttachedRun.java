@@ -104,6 +104,7 @@ public final class AttachedRun {
         };
     this.faults =
         new RunFaults(attached, attachment.processes(), plan.seed(), onLinks, observer::tell);
+    faults.player().discount(links::missed);
     this.counters =
         new RunCounters(attached, Map.of(), faults.progress()::lostFrames, observer::tell);
   }

@@ -17,6 +17,7 @@ import java.util.PriorityQueue;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -43,6 +44,7 @@ public final class FaultPlayer {
    */
   private final List<TimedFault> begunAsScheduled = new ArrayList<>();
 
+  private LongSupplier missed = () -> 0;
   private FaultSchedule written = FaultSchedule.NONE;
   private List<TimedFault> played = List.of();
 
@@ -170,7 +172,12 @@ public final class FaultPlayer {
     return lines.isEmpty() ? Map.of() : Map.of(Label.ROLES.word(), String.join("\n", lines));
   }
 
+  /** Has {@link #injected} leave out so many faults: those whose frames never came. */
+  public void discount(LongSupplier missedFaults) {
+    missed = missedFaults;
+  }
+
   public long injected() {
-    return begun.size();
+    return begun.size() - missed.getAsLong();
   }
 }

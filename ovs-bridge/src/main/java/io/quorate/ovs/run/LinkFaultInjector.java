@@ -22,6 +22,8 @@ public final class LinkFaultInjector implements AutoCloseable {
   /** The link process's ids of the active faults. */
   private final Map<Fault, ArrayDeque<Long>> active = new LinkedHashMap<>();
 
+  private long missed;
+
   public LinkFaultInjector(LiveFabric live) {
     this.control = live.links() == LinkMode.EMULATED ? live.linkControl() : null;
   }
@@ -48,9 +50,15 @@ public final class LinkFaultInjector implements AutoCloseable {
     } else {
       Long number = numbers.poll();
       if (number != null) {
+        missed += fault instanceof Fault.Frames && control.hasMissed(number) ? 1 : 0;
         control.end(number);
       }
     }
+  }
+
+  /** The faults that ended before any frame that they name had come. */
+  public long missed() {
+    return missed;
   }
 
   @Override

@@ -105,6 +105,7 @@ public final class LiveNetwork {
       FaultPlayer player =
           new FaultPlayer(
               new RoleResolver(live.fabric(), 0, _ -> GroupRoles.NONE), injector::inject, logger);
+      player.discount(injector::missed);
       long originNs = System.nanoTime();
       Probed probed =
           probeAround(begin -> {

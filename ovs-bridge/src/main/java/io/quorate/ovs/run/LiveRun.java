@@ -133,6 +133,7 @@ public final class LiveRun {
     try (LinkFaultInjector links = new LinkFaultInjector(live);
         LiveSampling sampling = LiveSampling.open(live, directory, logger)) {
       RunFaults faults = new RunFaults(live, processes, scenario.seed(), links::apply, logger);
+      faults.player().discount(links::missed);
       faults.controller().start();
       faults.controller().awaitSynced();
       processes.awaitLeaders();

@@ -59,6 +59,10 @@ final class NetworkFaultInjector implements AutoCloseable {
     }
   }
 
+  long missed() {
+    return links.missed();
+  }
+
   private Stream<String> linksOf(String node) {
     return live.fabric().links().stream()
         .filter(link -> link.a().equals(node) || link.b().equals(node))

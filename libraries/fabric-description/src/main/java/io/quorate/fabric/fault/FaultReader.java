@@ -53,7 +53,8 @@ final class FaultReader {
    *   <dt>{@code frames}
    *   <dd>{@code {link: S1-S2, drop: [S1/3, S2/1]}} loses only the third frame that S1 sends from
    *       then on, and the first of S2. Instead of {@code drop}: {@code duplicate}, or {@code
-   *       delay} or {@code hold} with {@code by: 2ms}.
+   *       delay} or {@code hold} with {@code by: 2ms}. If none of these frames comes, the fault
+   *       counts as left out.
    *   <dt>{@code messages}
    *   <dd>{@code {drop: all, from: [S1], to: [S2], one-way: yes}} loses only Paxos messages,
    *       whatever their way. A number in place of {@code all} means the first so many. Instead of

@@ -45,6 +45,17 @@ final class ChosenFrames {
         && each.fault.frames().contains(new NthFrame(sender, (int) number));
   }
 
+  /** True if a frame that this active fault names has come. */
+  boolean hasStruck(Fault.Frames fault) {
+    return active.stream()
+        .filter(each -> each.fault.equals(fault))
+        .limit(1)
+        .anyMatch(each ->
+            fault.frames().stream()
+                .anyMatch(frame ->
+                    frame.sender().equals(sender) && frame.number() <= count - each.before));
+  }
+
   /** True if this happens to the latest frame. */
   boolean suffers(FrameHarm harm) {
     return !striking.isEmpty() && striking.stream().anyMatch(each -> each.harm() == harm);

@@ -258,6 +258,11 @@ public final class Medium {
     compose();
   }
 
+  /** True if this active fault has harmed a frame. Ask before {@link #lift}. */
+  public boolean hasStruck(Fault.Frames fault) {
+    return chosen.hasStruck(fault);
+  }
+
   public List<Impairment> impairments() {
     return List.copyOf(impairments);
   }

@@ -106,6 +106,11 @@ public sealed interface MachineRequest {
    */
   record Inject(long run, long number, String fault, boolean begins) implements OfRun {}
 
+  /** Counts this run's faults that ended before any frame that they name had come. */
+  record MissedFaults(long run) implements OfRun {
+    public record Answer(long count) {}
+  }
+
   record Publish(long run, List<Participants> participants) implements OfRun {}
 
   /** Starts the machine's client hosts, idle. */
@@ -142,7 +147,8 @@ public sealed interface MachineRequest {
     public static final int BYTES_MAX = 45_000;
 
     private static final Pattern FILE =
-        Pattern.compile("(inputs|hosts|clients|counters)/\\w[\\w.-]*");
+        Pattern.compile(
+            "(inputs|hosts|clients|counters)/[\\p{L}\\p{N}_][\\p{L}\\p{M}\\p{N}_.+@=~^-]*");
 
     public Read {
       if (!FILE.matcher(file).matches() || offset < 0) {

@@ -76,6 +76,7 @@ final class HeldMachines implements LiveOperators.Switches, AutoCloseable {
   private final Map<Fault, ArrayDeque<Long>> active = new HashMap<>();
 
   private final List<String> missed = new ArrayList<>();
+  private final Map<String, Long> missedFaults = new TreeMap<>();
   private long begun;
 
   HeldMachines(JoinedFabric joined, Consumer<String> logger) {
@@ -179,8 +180,25 @@ final class HeldMachines implements LiveOperators.Switches, AutoCloseable {
         } else {
           each.tellOnReturn(request);
         }
+      } else if (!begins && fault instanceof Fault.Frames && injects(each.machine(), fault)) {
+        countMissedFaults(each.machine().name(), fault);
       }
     }
+  }
+
+  private void countMissedFaults(String machine, Fault ended) {
+    try {
+      var request = new MachineRequest.MissedFaults(run);
+      var answer = joined.request(machine, request, MachineRequest.MissedFaults.Answer.class);
+      missedFaults.put(machine, answer.answer().count());
+    } catch (TopologyException silent) {
+      missed.add("whether the fault " + ended.describe() + " has hit: " + silent.getMessage());
+    }
+  }
+
+  /** The faults that ended before any frame that they name had come. */
+  long missedFaults() {
+    return missedFaults.values().stream().mapToLong(each -> each).sum();
   }
 
   private boolean tellIfPresent(MachineWatch machine, MachineRequest request) {

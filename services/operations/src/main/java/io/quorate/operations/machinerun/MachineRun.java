@@ -159,6 +159,7 @@ public final class MachineRun implements AutoCloseable {
     FaultPlayer player =
         new FaultPlayer(
             new RoleResolver(fabric, scenario.seed(), operators::roles), this::inject, logger);
+    player.discount(machines::missedFaults);
     try {
       LiveResult result = run(scenario, player, directory.draft(), budget, cancelled);
       return directory.finish(LiveRunDirectory.Heading.of(scenario).with(result.faults()), result);

@@ -84,6 +84,9 @@ public final class PartRun implements AutoCloseable {
       case MachineRequest.TellClients tell -> {
         return new MachineRequest.TellClients.Answer(tellClients(tell.step()));
       }
+      case MachineRequest.MissedFaults _ -> {
+        return new MachineRequest.MissedFaults.Answer(links.missed());
+      }
       case MachineRequest.Collect _ -> {
         return new MachineRequest.Collect.Answer(collect(), shiftsNs);
       }
