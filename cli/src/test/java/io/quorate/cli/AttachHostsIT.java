@@ -21,4 +21,19 @@ final class AttachHostsIT extends BesideMininet {
   void serversGetTheRequestsInOneOrder(String name) throws IOException, InterruptedException {
     python(CASES.resolve("test_host_links.py"), "Order.test_" + name);
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Routes.test_no_reply_passes_the_vote",
+        "Routes.test_a_link_goes_down_and_up",
+        "Routes.test_a_rule_that_comes_first_is_refused",
+        "Routes.test_containers",
+        "Routes.test_a_management_network",
+        "Names.test_numbers",
+        "Names.test_words_and_signs"
+      })
+  void interfacesRoutesAndNames(String name) throws IOException, InterruptedException {
+    python(CASES.resolve("test_host_routes.py"), name);
+  }
 }

@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
 final class PacketSpec {
 
   private static final Pattern NAMED_ADDRESS =
-      Pattern.compile("(?i)\\b((?:nw|ip)_(?:src|dst)|arp_[st]pa)\\s*=\\s*([a-z][\\w.-]*)");
+      Pattern.compile(
+          "(?i)\\b((?:nw|ip)_(?:src|dst)|arp_[st]pa)\\s*=\\s*([a-z][\\w.-]*|\"[^\"]+\")");
   private static final String EXAMPLE = "write a packet like udp,nw_dst=10.0.2.7,tp_dst=53";
 
   private final Network network;
@@ -46,7 +47,7 @@ final class PacketSpec {
     String numeric =
         NAMED_ADDRESS
             .matcher(text)
-            .replaceAll(found -> found.group(1) + "=" + address(found.group(2)));
+            .replaceAll(found -> found.group(1) + "=" + address(found.group(2).replace("\"", "")));
     try {
       Match match =
           FlowSyntax.match(numeric, network.controller().names(sender.host().attachedTo()));

@@ -84,7 +84,8 @@ final class ExpectReader {
   }
 
   private String destination(Entry entry, @Nullable TransportPort port) {
-    if (entry.text("a host or an address").strip().matches("\\d.*|.*:.*")) {
+    String text = entry.text("a host or an address").strip();
+    if (text.matches("\\d.*|.*:.*") && !hosts.containsKey(text)) {
       return Ipv4Address.format(Addresses.parseIpv4(entry));
     }
     String name = hostName(entry);

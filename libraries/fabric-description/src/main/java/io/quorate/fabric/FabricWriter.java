@@ -1,5 +1,7 @@
 package io.quorate.fabric;
 
+import static io.quorate.fabric.NodeNames.yaml;
+
 import io.quorate.base.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
@@ -76,7 +78,7 @@ final class FabricWriter {
   private void expectation(Expectation rule) {
     line(
         "  - {from: %s, to: %s%s, reach: %s}",
-        rule.from(),
+        yaml(rule.from()),
         rule.to(),
         rule.port() == null ? "" : ", port: " + rule.port(),
         rule.reach() ? "yes" : "no");
@@ -90,7 +92,7 @@ final class FabricWriter {
           case SERVICE -> "service-host";
           case PLAIN -> "host";
         },
-        host.name(),
+        yaml(host.name()),
         switchesOf(fabric, host),
         host.usesDhcp()
             ? HostReader.DHCP
@@ -148,14 +150,14 @@ final class FabricWriter {
   private void group(PaxosGroup group) {
     line("%npaxos:");
     line("  group: %s", group.id());
-    line("  members: [%s]", String.join(", ", group.members()));
+    line("  members: %s", yaml(group.members()));
     if (!group.roles().learners().isEmpty()) {
-      line("  learners: [%s]", String.join(", ", group.roles().learners()));
+      line("  learners: %s", yaml(group.roles().learners()));
     }
     if (!group.roles().standby().isEmpty()) {
-      line("  standby: [%s]", String.join(", ", group.roles().standby()));
+      line("  standby: %s", yaml(group.roles().standby()));
     }
-    line("  leader: %s", group.leader());
+    line("  leader: %s", yaml(group.leader()));
     line("  tick: %s", Units.time(group.tickNs()));
     line("  heartbeat: %s ticks", group.heartbeatTicks());
     line("  election: %s..%s ticks", group.electionTicksMin(), group.electionTicksMax());
@@ -177,7 +179,7 @@ final class FabricWriter {
           LinkFields.text(group.disk().sync()), group.disk().capacityBytes());
     }
     if (!group.backup().isEmpty()) {
-      line("  backup: %s", group.backup());
+      line("  backup: %s", yaml(group.backup()));
     }
     int handBack = group.handBackTicks();
     line("  hand-back: %s", handBack == 0 ? PaxosReader.NEVER : handBack + " ticks");
@@ -193,11 +195,13 @@ final class FabricWriter {
     for (Switch.Port port : node.ports()) {
       ports.append(ports.isEmpty() ? "" : ", ").append(port.number()).append(": ");
       String more =
-          (port.name().equals(port.peer()) ? "" : ", name: " + port.name())
+          (port.name().equals(port.peer()) ? "" : ", name: " + yaml(port.name()))
               + (port.tunnel() == null ? "" : ", " + VxlanFields.yaml(port.tunnel()));
-      ports.append(more.isEmpty() ? port.peer() : "{to: " + port.peer() + more + "}");
+      ports.append(more.isEmpty() ? yaml(port.peer()) : "{to: " + yaml(port.peer()) + more + "}");
     }
-    line("  - {name: %s, ports: {%s}%s}", node.name(), ports, node.isHost() ? ", host: yes" : "");
+    line(
+        "  - {name: %s, ports: {%s}%s}",
+        yaml(node.name()), ports, node.isHost() ? ", host: yes" : "");
   }
 
   private static String switchesOf(Fabric fabric, Host host) {
@@ -209,12 +213,12 @@ final class FabricWriter {
     }
     all.remove(host.attachedTo());
     all.addFirst(host.attachedTo());
-    return all.size() == 1 ? host.attachedTo() : all.toString();
+    return all.size() == 1 ? yaml(host.attachedTo()) : yaml(all);
   }
 
   private void link(Link link) {
-    line("  - name: %s", link.name());
-    line("    between: [%s, %s]", link.a(), link.b());
+    line("  - name: %s", yaml(link.name()));
+    line("    between: [%s, %s]", yaml(link.a()), yaml(link.b()));
     line("    latency: %s", LinkFields.text(link.latency()));
     line("    bandwidth: %s", Units.bandwidth(link.bitsPerSecond()));
     line("    queue: %s frames", link.queueFrames());

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,7 @@ final class Wiring {
   private final long bfdDefaultNs;
   private final DeclaredNames linkNames = new DeclaredNames("a link");
   private final Map<String, HostDraft> hosts = new LinkedHashMap<>();
+  private final Set<String> defaultNames = new LinkedHashSet<>();
   private final List<Link> links = new ArrayList<>();
 
   /** For each node, the other end of each of its links, in link order. */
@@ -145,7 +147,7 @@ final class Wiring {
     LinkFields properties =
         LinkFields.read(fields, ofHost ? LinkFields.OF_HOST : LinkFields.BETWEEN_SWITCHES);
     Entry given = fields.get("name");
-    String name = given == null ? defaultName(a, b) : DeclaredNames.plain(given, 65);
+    String name = given == null ? defaultName(a, b) : DeclaredNames.ofNetwork(given, 65);
     Entry backup = fields.get("backup");
     boolean spare = backup != null && backup.yesOrNo();
     Entry bfd = fields.get("bfd");
@@ -166,10 +168,18 @@ final class Wiring {
         : Units.timeNs(entry, BFD_NS_MIN, BFD_NS_MAX);
   }
 
-  /** {@code A-B}; further links between the same nodes are {@code A-B.2} and so on. */
+  /**
+   * {@code A-B}; further links between the same nodes are {@code A-B.2} and so on. So is a link
+   * whose name other ends have, as {@code a-b} and {@code c} share theirs with {@code a} and {@code
+   * b-c}.
+   */
   private String defaultName(String a, String b) {
-    int earlier = Collections.frequency(of(a), b);
-    return a + "-" + b + (earlier == 0 ? "" : "." + (earlier + 1));
+    for (int number = Collections.frequency(of(a), b) + 1; true; number++) {
+      String name = a + "-" + b + (number == 1 ? "" : "." + number);
+      if (defaultNames.add(name)) {
+        return name;
+      }
+    }
   }
 
   private void refuseWrongEnds(Entry second, String a, String b) {

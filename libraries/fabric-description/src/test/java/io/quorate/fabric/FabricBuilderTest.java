@@ -167,12 +167,12 @@ final class FabricBuilderTest {
         Fabric.builder("twice") // before + 2
             .switches("WAN0", "S1")
             .clients("WAN0", "c1")
-            .serviceHosts("S1", "C1")
+            .serviceHosts("S1", "c1")
             .group("S1");
 
     assertThatThrownBy(twice::build)
         .hasMessage(
-            "FabricBuilderTest.java:%d: the name \"C1\" is already used on line %d, as \"c1\"; "
+            "FabricBuilderTest.java:%d: the name \"c1\" is already used on line %d; "
                     .formatted(before + 5, before + 4)
                 + "give a switch or host a unique name");
   }

@@ -5,6 +5,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -30,7 +31,9 @@ final class AttachedPorts {
   String port(String switchName) {
     String base = PREFIX + switchName;
     int index = fabric.switches().stream().map(Switch::name).toList().indexOf(switchName);
-    return base.length() < INTERFACE_CHARS_MAX ? base : PREFIX + "sw" + (index + 1);
+    return base.getBytes(StandardCharsets.UTF_8).length < INTERFACE_CHARS_MAX
+        ? base
+        : PREFIX + "sw" + (index + 1);
   }
 
   String processEnd(String switchName) {

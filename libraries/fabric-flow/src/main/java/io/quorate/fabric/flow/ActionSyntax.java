@@ -202,10 +202,10 @@ record ActionSyntax(Names names, WriteSyntax writes) {
     if (value.isEmpty()) {
       throw new FlowSyntaxException("'" + item.text() + "' names no port; write output:2");
     }
-    if (value.indexOf('=') >= 0) {
+    boolean named = names.port(value).isPresent();
+    if (!named && value.indexOf('=') >= 0) {
       return truncated(item);
     }
-    boolean named = names.port(value).isPresent();
     int bracket = value.indexOf('[');
     String fieldName = bracket < 0 ? value : value.substring(0, bracket);
     boolean field = Field.named(fieldName) != null && Ports.reserved(value) < 0;

@@ -8,7 +8,7 @@ import java.util.List;
  * {@code key(value)}; {@code key(value)->field} reads as {@code key:value->field}. Items are
  * separated by commas or white space outside parentheses.
  *
- * @param key the text before the separator, quotes removed
+ * @param key the text before the separator, without quotes that a name does not need
  * @param value the text after it; empty if there is nothing
  * @param hasValue whether there was a separator
  * @param text the whole item, for messages
@@ -93,7 +93,9 @@ record KeyValue(String key, String value, boolean hasValue, String text) {
 
   private static String unquote(String text) {
     boolean quoted = text.length() >= 2 && text.startsWith("\"") && text.endsWith("\"");
-    return quoted ? text.substring(1, text.length() - 1) : text;
+    String inner = quoted ? text.substring(1, text.length() - 1) : text;
+    // The port "7" is not port 7.
+    return quoted && Names.written(inner).equals(text) ? text : inner;
   }
 
   private static boolean isDelimiter(char c) {

@@ -1,6 +1,7 @@
 package io.quorate.fabric.flow;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -26,13 +27,17 @@ public record Names(
   public static final Names NONE = new Names(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]*");
+  private static final Pattern QUOTED = Pattern.compile("\"[^\"]+\"");
+
+  /** Besides the reserved ports, these words have a meaning where a name may stand. */
+  private static final List<String> WORDS = List.of("drop", "paxos");
 
   /**
    * Copies the maps.
    *
    * @throws IllegalArgumentException if a name could be taken for something else: it must begin
    *     with a letter, hold letters, digits, '.', '-' and '_' only, and a port must not have the
-   *     name of a reserved one ({@code ALL}, {@code in_port} …)
+   *     name of a reserved one ({@code ALL}, {@code in_port} …), unless it is in quotes
    */
   public Names {
     ports.keySet().forEach(Names::checkPort);
@@ -41,6 +46,15 @@ public record Names(
     ports = Collections.unmodifiableSortedMap(new TreeMap<>(ports));
     macs = Collections.unmodifiableSortedMap(new TreeMap<>(macs));
     etherTypes = Collections.unmodifiableSortedMap(new TreeMap<>(etherTypes));
+  }
+
+  /** A name as flows write it: in quotes if it could be read as a number or a reserved word. */
+  public static String written(String name) {
+    boolean isPlain =
+        NAME.matcher(name).matches()
+            && Ports.reserved(name) < 0
+            && !WORDS.contains(name.toLowerCase(Locale.ROOT));
+    return isPlain ? name : '"' + name + '"';
   }
 
   private static void checkPort(String name) {
@@ -54,7 +68,7 @@ public record Names(
   }
 
   private static void check(String name) {
-    if (!NAME.matcher(name).matches()) {
+    if (!NAME.matcher(name).matches() && !QUOTED.matcher(name).matches()) {
       throw new IllegalArgumentException(
           "'"
               + name

@@ -64,9 +64,9 @@ record FixedAddresses(Set<Ip> taken, Map<Mac, Ip> reservations) {
     }
   }
 
-  /** A host's name begins with a letter and has no colon. */
   private static Mac client(FabricView now, String text, int vlan) {
-    if (text.contains(":") || text.isEmpty() || Character.isDigit(text.charAt(0))) {
+    if (text.matches("|\\d.*|.*:.*")
+        && now.fabric().hosts().stream().noneMatch(each -> each.name().equals(text))) {
       return Mac.parse(text);
     }
     Port port = now.port(text);

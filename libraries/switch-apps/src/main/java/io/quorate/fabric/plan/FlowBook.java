@@ -212,11 +212,11 @@ public final class FlowBook {
     TreeMap<String, Integer> ports = new TreeMap<>();
     ports.put("paxos", FlowPlan.PAXOS_PORT);
     for (Switch.Port port : of.ports()) {
-      ports.put(port.name(), port.number());
+      ports.put(Names.written(port.name()), port.number());
     }
     TreeMap<String, Long> macs = new TreeMap<>();
     for (Host host : fabric.hosts()) {
-      macs.put(host.name(), host.mac());
+      macs.put(Names.written(host.name()), host.mac());
     }
     List<Fabric> serviceFabrics = fabric.perService();
     for (int serviceIndex = 0; serviceIndex < serviceFabrics.size(); serviceIndex++) {
@@ -238,7 +238,7 @@ public final class FlowBook {
       PaxosGroup group, FlowPlan plan, boolean first, Map<String, Long> macs) {
     String of = first ? "" : "-" + group.id();
     for (String member : group.members()) {
-      macs.put(member + of, Addressing.ofNode(group.id(), plan.node(member)));
+      macs.put(Names.written(member + of), Addressing.ofNode(group.id(), plan.node(member)));
     }
     macs.put("leader" + of, Addressing.ofLeader(group.id()));
     macs.putIfAbsent("nearest-member" + of, Addressing.ofNearestMember(group.id()));

@@ -72,9 +72,9 @@ public record ReachProbe(String from, String to, @Nullable TransportPort port) {
         || (isAddress(to) && host.aliases().contains(Ipv4Address.parse(to)));
   }
 
-  /** A name begins with a letter. */
+  /** A name may begin with a digit too. */
   private static boolean isAddress(String destination) {
-    return Character.isDigit(destination.charAt(0));
+    return destination.matches("\\d+(\\.\\d+){3}");
   }
 
   /** Empty if the destination is a host name. */

@@ -43,6 +43,8 @@ record EntryParser(int table, Set<Integer> targets, Names names, Map<String, Flo
   private boolean hasName(String text) {
     if (names.ports().isEmpty() && names.macs().isEmpty()) {
       return false;
+    } else if (text.indexOf('"') >= 0) {
+      return true;
     }
     for (int start = 0, end = 0; start < text.length(); start = ++end) {
       while (end < text.length() && isInName(text, end)) {
