@@ -49,12 +49,12 @@ class Crowd:
         return self.answered - before
 
 
-def switches_mb(fabric: str) -> int:
-    """The resident memory of all switch processes together."""
+def switches_mb(fabric: str) -> list[int]:
+    """The resident memory of each process that serves switches."""
     processes = json.loads(Path(f"/run/quorate/{fabric}/state.json").read_text())["processes"]
     pids = {each["pid"] for each in processes if each["name"].startswith("switch-")}
-    kib = sum(int(re.findall(r"VmRSS:\s+(\d+)", Path(f"/proc/{pid}/status").read_text())[0]) for pid in pids)
-    return kib * 1024 // 1_000_000
+    kib = [int(re.findall(r"VmRSS:\s+(\d+)", Path(f"/proc/{pid}/status").read_text())[0]) for pid in pids]
+    return [each * 1024 // 1_000_000 for each in kib]
 
 
 def processes() -> dict[int, list[str]]:

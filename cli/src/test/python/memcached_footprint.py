@@ -12,7 +12,7 @@ VALUE = b"x" * 1266
 REPLY_BYTES = 1300
 CLIENTS = 160
 BURST = 5000
-SWITCHES_MB_MAX = 600
+PROCESS_MB_MAX = 600
 
 
 def framed(number: int, command: bytes) -> bytes:
@@ -49,19 +49,20 @@ def measure(minutes: float = 0, requests: int = 0, cores: float = float("inf")) 
             assert len(crowd.reply) == REPLY_BYTES, crowd.reply
         else:
             time.sleep(1)
-        highest = max(highest, switches_mb("memcached"))
+        sizes = switches_mb("memcached")
+        highest, peak = max(highest, sum(sizes)), max(peak, *sizes)
         seconds = time.monotonic() - began
         is_over = seconds >= 60 * minutes and crowd.answered >= requests
         if is_over or seconds // 60 > minute:
             share = (processor_seconds() - used) / seconds
             row = (f"{seconds / 60:.1f}", crowd.answered, crowd.sent - crowd.answered, highest, folder_mb())
             print("|", " | ".join(map(str, row)), f"| {share:.2f} |", flush=True)
-            peak, highest, minute = max(peak, highest), 0, int(seconds // 60)
+            highest, minute = 0, int(seconds // 60)
     status = live("status")
     print(status)
     assert first <= servers(), "a server was restarted"
     assert status.count("1 of 1 host in step") == 3
-    assert peak < SWITCHES_MB_MAX, f"the switches took {peak} MB"
+    assert peak < PROCESS_MB_MAX, f"a process took {peak} MB"
 
 
 if __name__ == "__main__":

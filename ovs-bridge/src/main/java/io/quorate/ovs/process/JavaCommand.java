@@ -31,6 +31,9 @@ public final class JavaCommand {
   /** A larger one takes so long to collect that the XDP cache's lease ends. */
   private static final String YOUNG_GENERATION = "-Xmn32m";
 
+  /** Gives back the memory that C2 has freed, which is tens of megabytes in each process. */
+  private static final String TRIMMED = "-XX:TrimNativeHeapInterval=5000";
+
   /**
    * Thresholds of several times the defaults, so that C2 compiles only what runs for every frame of
    * a long load; and less inlining, so that it is soon done.
@@ -122,7 +125,7 @@ public final class JavaCommand {
 
   /** For a process that has a processor to itself, and is to become as fast as it can. */
   public static List<String> thorough(Class<?> main, String heap) {
-    return of(main, heap, List.of(YOUNG_GENERATION));
+    return of(main, heap, List.of(YOUNG_GENERATION, TRIMMED));
   }
 
   private static List<String> of(Class<?> main, String heap, List<String> compilers) {
