@@ -32,7 +32,7 @@ class Routes(Network):
         return set(self.net[client].popen(words).communicate()[0].decode().split())
 
     def rules(self) -> list[str]:
-        return [shell(f"nsenter -t {each.pid} -n sh -c 'ip rule; ip -4 route show table all'") for each in self.net.hosts]
+        return [each.cmd("ip rule; ip -4 route show table all") for each in self.net.hosts]
 
     def three_links_each(self) -> None:
         """h2 and h3 are on s2, s3 and s4, in one subnet. The clients h1 and h4 are on s1, which joins those."""
@@ -134,7 +134,7 @@ class Names(Network):
 
     def test_numbers(self) -> None:
         self.star("1001", ["3001", "2", "0_1_1"], ["0_0_1", "007", "1-2"])
-        faults = self.faults("at: 200ms, link-down: 1001-2, for: 200ms", "at: 0s, delay: {link: 0_0_1-3001, extra: 1ms}")
+        faults = self.faults("at: 0.2s, link-down: 1001-2, for: 0.2s", "at: 0s, delay: {link: 0_0_1-3001, extra: 1ms}")
         self.read_again(self.verdict(f"{PATIENT} --leader 2 --clients 0_0_1 {faults}", "2s"))
         fabric = self.directory / "fabric.yaml"
         self.assertIn("ports 1=1001 2=0_0_1 ", self.succeeds("flows", fabric, "--switch", "3001"))

@@ -120,7 +120,7 @@ def read_state():
     script += f"sh -c '{settings}' none\n"
     for pid, name in re.findall(r"(\d+) .* mininet:([hcr]\w+)$", shell("ps -eo pid,args"), re.MULTILINE):
         script += f"nsenter -t {pid} -n sh -c '{settings}' {name}\n"
-    return re.sub(r"direct_packets_stat \d+|gc_timer +[\d.]+", "", shell(script))
+    return re.sub(r"direct_packets_stat \d+|\w+_timer +[\d.]+", "", shell(script))
 
 
 class Network(Case):

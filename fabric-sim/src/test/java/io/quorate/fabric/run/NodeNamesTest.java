@@ -29,8 +29,9 @@ final class NodeNamesTest {
         hosts: [{client: %4$s, on: %1$s}, {service-host: %5$s, on: %3$s}]
         links: [{between: [%1$s, %2$s]}, {between: [%2$s, %3$s]}]
         paxos: {members: [%1$s, %2$s, %3$s]}
-        """;
-    return FabricFile.parse(new TextFile("row.yaml", text.formatted(a, b, c, client, server)));
+        """
+            .formatted(a, b, c, client, server);
+    return FabricFile.parse(new TextFile("row.yaml", text));
   }
 
   @ParameterizedTest
