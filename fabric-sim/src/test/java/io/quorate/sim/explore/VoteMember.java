@@ -110,7 +110,7 @@ final class VoteMember {
     HostReport report() {
       long done = log.offset(Math.max(replies.size(), countsFrom));
       return new HostReport(
-          seat.voter(), log.offset(replies.size()), done, true, seat.audit.isSound());
+          seat.voter(), log.offset(replies.size()), done, true, seat.audit.isSound(), false);
     }
   }
 

@@ -113,7 +113,10 @@ final class MemberVotes {
 
   private void copy(Note.Digests part) {
     digests.copy(part.report().voter().host(), part.from(), part.bytes());
-    local.forEach(each -> each.feed.received(part));
+    for (HostSupervisor each : local) {
+      each.feed.received(part);
+      each.lastServer.received(part);
+    }
   }
 
   private boolean outvoted(Note.Outvoted verdict) {

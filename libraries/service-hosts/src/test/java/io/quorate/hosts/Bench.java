@@ -225,7 +225,7 @@ public final class Bench implements HostOutput {
 
   /** A member's answer about all requests of the log; its digests count as copied. */
   public Note.Digests answer(int host, long done) {
-    HostReport report = new HostReport(new Note.Voter(host, 0), done, done, true, true);
+    HostReport report = new HostReport(new Note.Voter(host, 0), done, done, true, true, false);
     return new Note.Digests(report, 1, packets.log.requests() + 1, new byte[0]);
   }
 

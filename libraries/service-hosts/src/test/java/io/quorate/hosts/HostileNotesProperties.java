@@ -75,7 +75,10 @@ class HostileNotesProperties {
           new Note.KeepsFiles().encode(),
           new Note.DigestsWanted(1, 9, 1).encode(),
           new Note.Digests(
-                  new HostReport(VOTER, 80, 70, true, true), 1, 3, new byte[2 * ReplyDigest.BYTES])
+                  new HostReport(VOTER, 80, 70, true, true, true),
+                  1,
+                  3,
+                  new byte[2 * ReplyDigest.BYTES])
               .encode(),
           Bench.proposal(View.FIRST, View.SEAL, 0),
           Bench.proposal(new View(0, 0, View.SEAL, 0), 1, 0),

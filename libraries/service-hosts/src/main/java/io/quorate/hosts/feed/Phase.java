@@ -31,7 +31,7 @@ public enum Phase {
     return switch (next) {
       case EMPTY -> this == WRONG || this == EMPTY;
       case LOADING -> this == EMPTY;
-      case FED -> this != WRONG && this != FED;
+      case FED -> this != FED;
       case KEPT -> this == FED || this == WRONG;
       case WRONG -> true;
     };

@@ -34,6 +34,9 @@ final class HostLife {
   /** While it is silent, the last request that it had read; otherwise -1. */
   private long silentAt = -1;
 
+  /** True if the server has counted, and has left service on a mere suspicion. */
+  private boolean isSuspected;
+
   /** The server of a host that is kept out is replaced once this is false. */
   private BooleanSupplier staysKept = () -> true;
 
@@ -48,7 +51,9 @@ final class HostLife {
     this.tries = new FailedTries(site);
     this.phase = Phase.ofStored(registers.get(PHASE));
     this.phaseNs = site.nowNs();
+    boolean hasCounted = !site.isStepped && feed.hasCounted();
     if (phase == Phase.WRONG || (phase == Phase.FED && !feed.resume())) {
+      isSuspected = hasCounted;
       endEpoch(); // The former process may have died before it came to that.
       reason = "its state was wrong or unknown when its switch started";
     }
@@ -69,6 +74,16 @@ final class HostLife {
 
   String reason() {
     return reason;
+  }
+
+  /** True if the host needs a new server, and its present one may yet have the right state. */
+  boolean isSuspected() {
+    return phase == Phase.WRONG && isSuspected;
+  }
+
+  /** The server has ended, or may be ended. */
+  void giveUpServer() {
+    isSuspected = false;
   }
 
   boolean isSilent() {
@@ -139,6 +154,8 @@ final class HostLife {
 
   /** Says why the host stops counting. */
   void leave(Kind kind, String why) {
+    isSuspected =
+        !site.isStepped && feed.hasCounted() && (kind == Kind.MISSED || kind == Kind.IN_DOUBT);
     feed.note(kind, why);
     reason = why;
   }
@@ -172,7 +189,7 @@ final class HostLife {
     }
   }
 
-  /** Lets a kept host go on with the server that it has. */
+  /** Lets a kept host, or a suspected one, go on with the server that it has. */
   void readmit(HostKeeper.Look look) {
     if (feed.voter().isOriginal()) {
       registers.set(EPOCH, registers.get(EPOCH) + Note.Voter.ORIGINAL_EPOCHS);

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class HostSupervisor extends HostPart {
   public final Shortcut shortcut;
   public final WrongReplies wrongReplies;
+  public final LastServer lastServer;
   final FatalStepSearch fatalSearch;
   final Replacement replacement;
   private final PacketLog log;
@@ -51,6 +52,7 @@ public final class HostSupervisor extends HostPart {
     this.log = feed.log;
     this.fatalSearch = feed.fatalSearch;
     this.replacement = new Replacement(life);
+    this.lastServer = replacement.last;
     this.shortcut = new Shortcut(life);
     this.saves = new HostSaves(life);
     this.wrongReplies = new WrongReplies(life, saves, replacement);
@@ -107,6 +109,7 @@ public final class HostSupervisor extends HostPart {
     boolean isSafe = site.isStepped || looks.isFresh(site.nowNs());
     long dueNs = isFed() && isSafe ? feed(maySave, local) : Long.MAX_VALUE;
     dueNs = Math.min(dueNs, isFed() ? audit() : Long.MAX_VALUE);
+    dueNs = Math.min(dueNs, lastServer.pump());
     saves.finish();
     feed.seat.hold(site.isStepped && caughtUpSocket != feed.socket());
     shortcut.measure();
@@ -142,7 +145,8 @@ public final class HostSupervisor extends HostPart {
         settled,
         isRemoved ? Long.MAX_VALUE : done,
         isFed(),
-        feed.seat.audit.isSound());
+        feed.seat.audit.isSound(),
+        life.isSuspected());
   }
 
   /** Why the server's state must not leave its host, and what to do; empty if it may. */
@@ -224,7 +228,7 @@ public final class HostSupervisor extends HostPart {
 
   /** The host may have had packets that the group, or the switch's registers, no longer know of. */
   public void distrust() {
-    life.discard(Kind.MISSED, "gets a new server after a restart of its machine or a rebuild");
+    life.discard(Kind.MISSED, "may have had requests that its switch's log lacks");
   }
 
   // ---------------------------------------------------------------- looks
@@ -238,6 +242,7 @@ public final class HostSupervisor extends HostPart {
       }
       life.discard(
           Kind.RESTARTED, look.socket() == 0 ? "has lost its server" : "has restarted its server");
+      life.giveUpServer();
     }
     switch (life.phase()) {
       case FED -> check(look, asked);
@@ -375,6 +380,7 @@ public final class HostSupervisor extends HostPart {
   /** The operator's command: restarts the server, or takes it for empty if the user does that. */
   public void resync() {
     life.discard(Kind.MISSED, "is fed anew on request");
+    life.giveUpServer();
     fatalSearch.tryAgain();
     forgive();
     life.warnings.keptFiles().forget(); // Hosts that are still kept out repeat the warning.
@@ -390,12 +396,12 @@ public final class HostSupervisor extends HostPart {
     feed.demands.waive(!life.reason().isEmpty());
     feed.seat.audit.begin(log.end());
     replacement.files.allow();
-    if (life.phase() == Phase.KEPT) {
+    if (life.phase() == Phase.KEPT || (life.isSuspected() && seen.socket() == feed.socket())) {
       life.readmit(seen);
     }
   }
 
   public HostStatus status(boolean isServed, String conflict) {
-    return new StatusReport(life).of(seen, isServed, conflict);
+    return new StatusReport(life, lastServer.mustStay()).of(seen, isServed, conflict);
   }
 }

@@ -21,6 +21,7 @@ final class Replacement extends HostPart {
   private static final long LISTEN_NS = 30_000 * Site.MS;
 
   final FileWatch files;
+  final LastServer last;
 
   /** The state with which the present server began; after a restart of the switch, a guess. */
   State loaded;
@@ -47,6 +48,7 @@ final class Replacement extends HostPart {
     super(life);
     this.loaded = states.newest();
     this.files = new FileWatch(life);
+    this.last = new LastServer(life);
   }
 
   /**
@@ -85,13 +87,14 @@ final class Replacement extends HostPart {
     }
     boolean isDue =
         look.socket() == 0 ? nowNs - life.phaseNs() >= RESTART_NS : states.origin() != null;
-    if (isDue && nowNs >= drainedNs) {
+    if (isDue && nowNs >= drainedNs && !last.mustStay()) {
       restart();
     }
   }
 
   private void restart() {
     if (keeper.canRestart() && calls.backoff.isOver()) {
+      life.giveUpServer();
       keeper.restart(host, calls.answer(this::restarted));
     }
   }

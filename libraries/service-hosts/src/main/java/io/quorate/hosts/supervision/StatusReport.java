@@ -13,8 +13,13 @@ final class StatusReport extends HostPart {
   private static final String REMEDY =
       "; use --deterministic or --request-id, or accept the host with `quorate live trust`";
 
-  StatusReport(HostLife life) {
+  private static final String STAYS = "; its server stays until another host has the data";
+
+  private final boolean mustStay;
+
+  StatusReport(HostLife life, boolean mustStay) {
     super(life);
+    this.mustStay = mustStay;
   }
 
   /** {@code seen} is the latest look. {@code conflict} says why the log cannot be fed, if so. */
@@ -58,7 +63,7 @@ final class StatusReport extends HostPart {
     }
     return life.phase() == Phase.EMPTY && !feed.awaited().isEmpty()
         ? feed.awaited()
-        : life.reason();
+        : life.reason() + (mustStay ? STAYS : "");
   }
 
   private State state(Look seen) {
@@ -75,7 +80,7 @@ final class StatusReport extends HostPart {
       return State.GIVEN_UP;
     }
     // The next look may keep the host out, so the user must not be asked for a restart before it.
-    boolean needsRestart = life.phase() == Phase.WRONG && !life.tries.awaitsLook();
+    boolean needsRestart = life.phase() == Phase.WRONG && !life.tries.awaitsLook() && !mustStay;
     return needsRestart ? State.OUT_OF_STEP : State.CATCHING_UP;
   }
 }

@@ -59,6 +59,9 @@
  *       ReplayWarnings}). If its switch restarts meanwhile, the host waits for the operator.
  * </ul>
  *
+ * <p>A server that has counted, and is only <em>suspected</em> of a wrong state, is not ended until
+ * {@code LastServer} knows of another copy. Meanwhile {@code live trust} leads from WRONG to FED.
+ *
  * <p>{@code FileWatch} observes a new server during its first seconds. It keeps the host out if the
  * server has read its predecessor's files, or while another host is out for that reason.
  *

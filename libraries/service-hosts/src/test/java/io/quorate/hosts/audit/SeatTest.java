@@ -458,7 +458,7 @@ final class SeatTest {
       member.waits(1);
       var _ = seat.audit.pump(end, () -> end);
       for (int host = 0; host < 3; host++) {
-        HostReport replaying = new HostReport(new Note.Voter(host, 1), 0, end, true, true);
+        HostReport replaying = new HostReport(new Note.Voter(host, 1), 0, end, true, true, false);
         seat.audit.received(new Note.Digests(replaying, 1, 2, new byte[0]));
       }
     }
