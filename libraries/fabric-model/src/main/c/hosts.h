@@ -1,6 +1,6 @@
 /* The steps around Paxos: a client's packet, the hosts' requests and replies, and the vote. */
 
-enum { WINDOW = 64, WINDOW_BYTES = 1 << 16, LOG_ENTRY = 36, NO_PROCESSOR = -1 };
+enum { WINDOW_MAX = 64, LOG_ENTRY = 36, NO_PROCESSOR = -1 };
 enum { DONT_FRAGMENT = 0x4000, NAME_MAX = 40, NO_ID = -1, UNKNOWN_ID = -2 };
 
 /* The note of a vote on the first datagram of a reply; see Note.java. The voters follow. */
@@ -111,11 +111,22 @@ INLINE int id_bytes(skb carrier, struct packet *p) {
   return bytes ? bytes : payload_bytes(p) < 2 ? NO_ID : 2;
 }
 
-/* Requests whose replies could be confused have the same result. */
-INLINE u64 rival_of(skb carrier, struct packet *p, u64 has_ids) {
-  int bytes = has_ids ? id_bytes(carrier, p) : 0;
+/* The number of the latest request whose reply could be confused with this one's, or of a later. */
+INLINE u64 *rival_of(skb carrier, struct host *h, struct request *r) {
+  struct packet *p = (struct packet *)r->packet;
+  int bytes = h->has_ids ? id_bytes(carrier, p) : 0;
   u32 id = bytes > 0 ? crc_words(carrier, PLACE(p->payload), bytes, 0) : 0;
-  return (u8)(id + be16(p->source_port) + be32(p->source) * 97);
+  u64 index = id + be16(p->source_port) + be32(p->source) * 97;
+  OPAQUE(index);
+  return &h->rivals[index % RIVALS];
+}
+
+/* A reply has ended once the next has begun. True if the last reply, which may go on, could be
+   taken for that of `next`. The process may have sent its request, and not have shared it. */
+INLINE int follows_rival(skb carrier, struct host *h, struct request *next, u64 *rival) {
+  struct request *last = ROW(request, log, h->answered);
+  *rival_of(carrier, h, last) = h->answered;
+  return *rival == h->answered || last->offset + LOG_ENTRY + last->bytes != next->offset;
 }
 
 /*
@@ -130,13 +141,15 @@ FUNCTION(feed_one, index, b, c) {
     return 0;
   }
   struct request *r = ROW(request, log, number);
-  u64 rival = rival_of(carrier, (struct packet *)r->packet, h->has_ids);
-  OPAQUE(rival);
-  u64 *latest = &h->rivals[rival % RIVALS];
-  u64 bytes = r->offset + r->bytes - ROW(request, log, h->answered + 1)->offset;
-  if (h->sent != h->answered && (processor != h->processor || h->sent - h->answered >= WINDOW ||
-                                 bytes > WINDOW_BYTES || *latest > h->answered)) {
+  u64 *rival = rival_of(carrier, h, r);
+  if (h->sent != h->answered && (processor != h->processor || h->sent - h->answered >= h->window ||
+                                 *rival + h->has_long_replies > h->answered)) {
     return 0;
+  }
+  if (h->sent == h->answered && h->has_long_replies && follows_rival(carrier, h, r, rival)) {
+    h->left = number;
+    h->is_fed = 0;
+    return call(carrier, 0, 0, 0);
   }
   struct packet *p = packet_of(&s->out);
   COPY(p, r->packet, r->bytes);
@@ -154,7 +167,7 @@ FUNCTION(feed_one, index, b, c) {
   }
   p->destination = h->address;
   fill_header_sum(carrier, p);
-  *latest = h->sent = number;
+  *rival = h->sent = number;
   /* A request that may be lost is not sent again, and none follows it. */
   int has_left = load_carrier(carrier, 0, 0, 0) && !clone_redirect(carrier, h->interface, EGRESS);
   h->processor = has_left ? processor : (u64)NO_PROCESSOR;
@@ -162,7 +175,7 @@ FUNCTION(feed_one, index, b, c) {
 }
 
 FUNCTION(feed, index, b, c) {
-  LOOP(u64 sent = 0; sent < WINDOW && feed_one(carrier, index, 0, 0); sent++) {
+  LOOP(u64 sent = 0; sent < WINDOW_MAX && feed_one(carrier, index, 0, 0); sent++) {
     OPAQUE(sent);
   }
   return 0;
@@ -176,15 +189,17 @@ FUNCTION(feed_all, a, b, c) {
   return 0;
 }
 
-/* Appends a chosen value to the packet log; false unless it is a new request that hosts can get. */
+/* Appends a chosen value to the packet log; false unless it is a new request that hosts can get,
+   and the log's file has room set aside for it. */
 FUNCTION(append, place, b, c) {
   struct shared *s = shared();
   struct slot *chosen = at(place);
   struct packet *p = (struct packet *)chosen->value;
   struct session *session = session_of(chosen->session);
   if (!session || !is_next(&session->delivered, chosen->sequence) ||
-      s->requests >= s->requests_end || !is_datagram(carrier, PLACE(p), chosen->bytes, 0) ||
-      be16(p->total) != chosen->bytes || p->port != s->port || !client_at(p->source)) {
+      s->requests >= s->requests_end || s->log_end + LOG_ENTRY + chosen->bytes > s->log_end_max ||
+      !is_datagram(carrier, PLACE(p), chosen->bytes, 0) || be16(p->total) != chosen->bytes ||
+      p->port != s->port || !client_at(p->source)) {
     return 0;
   }
   session->delivered = chosen->sequence + 1;

@@ -94,10 +94,11 @@ struct peer {
 
 /* A local host. The program has sent it the requests up to `sent`, and has their replies up to
    `answered`. `changes` counts the sockets that have answered, and `verified` is the count at which
-   the process last saw the server that it feeds. */
+   the process last saw the server that it feeds. The socket holds `window` requests. The process
+   must send those up to `left`. */
 struct host {
   u64 is_fed, is_lent, interface, until_ns, has_ids, sent, answered, processor, last_reply;
-  u64 cookie, changes, verified;
+  u64 cookie, changes, verified, window, has_long_replies, left;
   u32 address, epoch;
   u16 mac[3], index;
   u64 rivals[RIVALS];
@@ -114,7 +115,7 @@ struct shared {
   u64 duties, is_urgent, calls_at_decision, switch_interface;
   u64 group, address, port, value_max, generation, seconds;
   u64 next_slot, from_slot, end_slot, in_flight_max, leap, quorum, leader, tells_all, peer_count;
-  u64 requests, requests_end, log_end;
+  u64 requests, requests_end, log_end, log_end_max;
   u64 host_count, majority, counts_from, answered_below;
   struct table journal, slots, log, polls, sessions, clients;
   struct template client, accept, learn, vote, reply;
@@ -124,4 +125,4 @@ struct shared {
   u32 crc_table[8][256];
   struct frame out;
 };
-_Static_assert(sizeof(struct shared) == 32312, "SharedMemory.TABLES");
+_Static_assert(sizeof(struct shared) == 32512, "SharedMemory.TABLES");

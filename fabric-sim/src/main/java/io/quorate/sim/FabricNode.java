@@ -14,6 +14,11 @@ public interface FabricNode {
    */
   void receive(int port, byte[] frame);
 
+  /** The same for a frame in a kernel's buffer of this size, which another frame had before. */
+  default void receive(int port, byte[] frame, int bufferBytes) {
+    receive(port, frame);
+  }
+
   /**
    * The port's link lost or regained its carrier.
    *

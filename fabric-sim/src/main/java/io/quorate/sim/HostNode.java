@@ -66,6 +66,7 @@ public final class HostNode implements FabricNode, ClientHost {
   private final List<PacketHandler> handlers = new ArrayList<>();
   private IpConfig config;
   private int identification;
+  private int chargeBytes;
   private @Nullable ServedPort server;
   private final HostLinks links;
 
@@ -321,8 +322,19 @@ public final class HostNode implements FabricNode, ClientHost {
         && !(isPlain && Ethernet.isTagType(Ethernet.type(frame)));
   }
 
+  /** What the datagram that is being received costs its socket. */
+  int chargeBytes() {
+    return chargeBytes;
+  }
+
   @Override
   public void receive(int port, byte[] frame) {
+    receive(port, frame, SocketBuffer.allocatedBytes(frame.length));
+  }
+
+  @Override
+  public void receive(int port, byte[] frame, int bufferBytes) {
+    chargeBytes = SocketBuffer.chargeBytes(bufferBytes);
     if (links.bfd.takes(port, frame)) {
       return;
     }
@@ -363,6 +375,9 @@ public final class HostNode implements FabricNode, ClientHost {
       byte[] whole = reassembly.add(frame, ip, simulator.nowNs());
       counts[HostCount.NOT_REASSEMBLED.ordinal()] = reassembly.dropped();
       if (whole != null) {
+        int fragments = Math.ceilDiv(whole.length - ip, mtuBytes);
+        int eachBytes = SocketBuffer.allocatedBytes(Ethernet.HEADER_BYTES + mtuBytes);
+        chargeBytes = fragments * SocketBuffer.chargeBytes(eachBytes);
         receiveIp(whole, ip);
       }
     } else {

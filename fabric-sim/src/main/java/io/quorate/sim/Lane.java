@@ -32,12 +32,14 @@ public final class Lane implements EventTarget, Medium.Arrivals {
 
   private static final int ETHERNET_HEADER_BYTES = 14;
 
-  /** A frame in flight on a lane that records departures. */
+  /** A frame in flight on a lane that records departures, or in another frame's buffer. */
   private static final class Flight {
     final byte[] frame;
     final long departedNs;
+    final int bufferBytes;
 
-    Flight(byte[] frame, long departedNs) {
+    Flight(byte[] frame, long departedNs, int bufferBytes) {
+      this.bufferBytes = bufferBytes;
       this.frame = frame;
       this.departedNs = departedNs;
     }
@@ -60,6 +62,9 @@ public final class Lane implements EventTarget, Medium.Arrivals {
   private @Nullable Tap tap;
   private boolean recordsDepartures;
   private long departedNs = -1;
+
+  /** Of the frame that is being sent; 0 if it has a buffer of its own. */
+  private int bufferBytes;
 
   /** What the node at the end takes before a frame counts as arrived. */
   long delayNs;
@@ -175,10 +180,20 @@ public final class Lane implements EventTarget, Medium.Arrivals {
     medium.carry(frame, this);
   }
 
+  /** Sends a frame in a kernel's buffer of this size, which another frame had before. */
+  void send(byte[] frame, int reusedBytes) {
+    bufferBytes = reusedBytes;
+    send(frame);
+    bufferBytes = 0;
+  }
+
   /** A copy is on its way; for the medium. */
   @Override
   public void at(long arrivalNs, int alterations, byte[] frame) {
-    Object payload = recordsDepartures ? new Flight(frame, simulator.nowNs()) : frame;
+    Object payload =
+        recordsDepartures || bufferBytes > 0
+            ? new Flight(frame, simulator.nowNs(), bufferBytes)
+            : frame;
     simulator.at(arrivalNs + delayNs, this, carrierEpoch << ALTERATION_BITS | alterations, payload);
   }
 
@@ -186,16 +201,16 @@ public final class Lane implements EventTarget, Medium.Arrivals {
   @Override
   public void act(long code, @Nullable Object payload) {
     if (payload instanceof byte[] frame) {
-      arrive(code, frame);
+      arrive(code, frame, 0);
     } else if (payload instanceof Flight flight) {
       departedNs = flight.departedNs;
-      arrive(code, flight.frame);
+      arrive(code, flight.frame, flight.bufferBytes);
     } else {
       throw new AssertionError("an arrival carries its frame");
     }
   }
 
-  private void arrive(long code, byte[] frame) {
+  private void arrive(long code, byte[] frame, int reusedBytes) {
     if (code >>> ALTERATION_BITS != carrierEpoch) {
       drop(frame, DropReason.CARRIER_LOST);
       return;
@@ -204,7 +219,11 @@ public final class Lane implements EventTarget, Medium.Arrivals {
     if (tap != null) {
       tap.delivered(this, frame, (int) code & ALTERATION_MASK);
     }
-    to.receive(toPort, frame);
+    if (reusedBytes > 0) {
+      to.receive(toPort, frame, reusedBytes);
+    } else {
+      to.receive(toPort, frame);
+    }
   }
 
   private void drop(byte[] frame, DropReason reason) {

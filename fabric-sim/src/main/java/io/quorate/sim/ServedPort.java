@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** A server on a UDP port of a host, with its socket. */
 public final class ServedPort implements DatagramHandler {
 
-  /** About what Linux's default socket buffer holds of short datagrams. */
-  private static final int QUEUE_MAX = 256;
+  /** In deterministic mode the library reads the socket, and a lost step is sent again. */
+  private static final int STEPS_MAX = 256;
 
   /** Is told of each datagram, after the service handled it. */
   @FunctionalInterface
@@ -61,6 +61,17 @@ public final class ServedPort implements DatagramHandler {
     default void sent(long index) {}
 
     default void restarted() {}
+
+    /** The size of the socket's receive buffer. */
+    default int bufferBytes() {
+      return HostKeeper.Look.DEFAULT_BUFFER_BYTES;
+    }
+
+    /** The socket was too full for a datagram. */
+    default void overflowed() {}
+
+    /** The host's switch is about to end the running server. */
+    default void ended() {}
 
     /** The requests of a saved state begin or cease to be handled. */
     default void loads(boolean on) {}
@@ -116,6 +127,7 @@ public final class ServedPort implements DatagramHandler {
   private final ArrayDeque<Datagram> unsent = new ArrayDeque<>();
 
   private Manner manner = new Manner() {};
+  private SocketBuffer buffer = new SocketBuffer(manner.bufferBytes());
   private Flaws flaws = new Flaws() {};
 
   /** The socket whose server is spending the cost of its next datagram; 0 for none. */
@@ -143,13 +155,28 @@ public final class ServedPort implements DatagramHandler {
 
   @Override
   public void received(int sourceIp, int sourcePort, byte[] payload) {
-    if (!isBound() || queue.size() == (work.isFree() ? QUEUE_MAX : Costs.QUEUE_MESSAGES)) {
-      host.count(isBound() ? HostCount.SOCKET_FULL : HostCount.PORT_UNREACHABLE, 1);
+    if (!isBound()) {
+      host.count(HostCount.PORT_UNREACHABLE, 1);
+      return;
+    } else if (!admits()) {
+      host.count(HostCount.SOCKET_FULL, 1);
+      manner.overflowed();
       return;
     }
     manner.arrived(server.count() + queue.size(), !unsent.isEmpty() || !queue.isEmpty());
     queue.add(new Datagram(sourceIp, sourcePort, payload));
     serve();
+  }
+
+  /** A server with costs stands for any machine, whose queue is that of all nodes with costs. */
+  private boolean admits() {
+    return isCharged()
+        ? buffer.add(host.chargeBytes())
+        : queue.size() < (work.isFree() ? STEPS_MAX : Costs.QUEUE_MESSAGES);
+  }
+
+  private boolean isCharged() {
+    return work.isFree() && server instanceof PlainServer;
   }
 
   private boolean isBound() {
@@ -160,6 +187,9 @@ public final class ServedPort implements DatagramHandler {
     while (isRunning() && unsent.isEmpty() && !queue.isEmpty() && hasSpentCost()) {
       readySocket = 0;
       Datagram next = manner.isConnected() ? queue.removeLast() : queue.remove();
+      if (isCharged()) {
+        buffer.remove(manner.isConnected());
+      }
       read++;
       work.countRequest();
       List<byte[]> answer = server.received(next.sourceIp(), next.sourcePort(), next.payload());
@@ -236,6 +266,7 @@ public final class ServedPort implements DatagramHandler {
 
   public void behave(Manner other, Flaws ofStates) {
     manner = other;
+    buffer = new SocketBuffer(other.bufferBytes());
     flaws = ofStates;
   }
 
@@ -267,7 +298,7 @@ public final class ServedPort implements DatagramHandler {
     lastFiles = socket == caughtUpSocket ? server.count() : lastFiles;
     socket++;
     if (!manner.keepsSocket()) {
-      queue.clear();
+      dropQueue();
     }
     unsent.clear();
     server = manner.keepsState() ? server.successor() : servers.get();
@@ -278,8 +309,16 @@ public final class ServedPort implements DatagramHandler {
 
   /** The same, and also ends whatever has kept its socket. */
   boolean restartWithSocket() {
-    queue.clear();
+    if (isRunning()) {
+      manner.ended();
+    }
+    dropQueue();
     return restart();
+  }
+
+  private void dropQueue() {
+    queue.clear();
+    buffer.clear();
   }
 
   /** Identifies the present server; 0 if none listens. */
@@ -296,7 +335,8 @@ public final class ServedPort implements DatagramHandler {
         host.count(HostCount.ECHO_REPLIES_IN),
         manner.isConnected(),
         false,
-        manner.keptFile());
+        manner.keptFile(),
+        buffer.bytes);
   }
 
   /** True unless the server has crashed, hangs or is paused. */

@@ -50,6 +50,12 @@ final class SimulatedFastPath implements LoadedProgram, InterpretedProgram.Kerne
   /** Above a round trip between neighbours, so that votes come back meanwhile. */
   private static final long DELAY_NS_MAX = 400_000;
 
+  /** Each frame has passed the switch's cache, for which the kernel has made room before it. */
+  private static final int XDP_HEADROOM_BYTES = 256;
+
+  /** As if the process ran in a time namespace. */
+  private static final long CLOCK_AHEAD_NS = 60_000_000_000L;
+
   /** The hosts' interfaces follow. */
   private static final int SWITCH_INTERFACE = 1;
 
@@ -154,8 +160,13 @@ final class SimulatedFastPath implements LoadedProgram, InterpretedProgram.Kerne
     return nowNs() + 1 + disturbance.random().nextLong(DELAY_NS_MAX);
   }
 
-  /** A run ends even if its process does. */
-  void finishRun() {
+  /** A run ends even if its process does, and the next process takes over its requests. */
+  void stop() {
+    finishRun();
+    reportRequests();
+  }
+
+  private void finishRun() {
     InterpretedProgram run = suspended;
     suspended = null;
     resumeNs = Long.MAX_VALUE;
@@ -185,16 +196,23 @@ final class SimulatedFastPath implements LoadedProgram, InterpretedProgram.Kerne
 
   // ---------------------------------------------------------------- for the program
 
-  @Override
-  public long nowNs() {
+  private long nowNs() {
     return instance.nowNs();
   }
 
   @Override
-  public boolean send(int interfaceIndex, boolean isIngress, byte[] frame) {
+  public long clockNs() {
+    return clockAt(nowNs());
+  }
+
+  @Override
+  public boolean send(int interfaceIndex, boolean isIngress, byte[] frame, int longestBytes) {
     if (!isIngress) {
       reportRequests();
-      return instance.writeTo(hosts.get(interfaceIndex - SWITCH_INTERFACE - 1), frame);
+      return instance.writeTo(
+          hosts.get(interfaceIndex - SWITCH_INTERFACE - 1),
+          frame,
+          SocketBuffer.allocatedBytes(XDP_HEADROOM_BYTES + longestBytes));
     }
     if (entry.next() > reported && EtherType.of(Ethernet.type(frame)) != null) {
       reported = entry.next();
@@ -271,6 +289,11 @@ final class SimulatedFastPath implements LoadedProgram, InterpretedProgram.Kerne
   public void awaitRun() {
     Objects.requireNonNull(suspended, "the gate is in use without a run");
     finishRun();
+  }
+
+  @Override
+  public long clockAt(long processNs) {
+    return processNs + CLOCK_AHEAD_NS;
   }
 
   @Override

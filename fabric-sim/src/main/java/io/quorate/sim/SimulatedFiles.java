@@ -6,6 +6,8 @@ import io.quorate.hosts.driver.MemoryFiles;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,10 @@ final class SimulatedFiles implements HostFiles {
 
   private final MemoryFiles durable = new MemoryFiles();
   private final ArrayDeque<Change> unsynced = new ArrayDeque<>();
+
+  /** By file, the length up to which it has room on a full disk too. */
+  private final Map<String, Long> reserved = new TreeMap<>();
+
   private MemoryFiles present = new MemoryFiles();
   private long changes;
   private int fills;
@@ -83,12 +89,21 @@ final class SimulatedFiles implements HostFiles {
 
   @Override
   public boolean write(String name, long at, byte[] bytes) {
-    if (fills > 0) {
+    if (fills > 0 && at + bytes.length > reserved.getOrDefault(name, -1L)) {
+      reserved.remove(name);
       return false;
     }
     change(false, files -> files.append(name, new byte[0]));
     changeSectors(name, at, bytes);
     return true;
+  }
+
+  @Override
+  public boolean reserve(String name, long bytes) {
+    if (fills == 0) {
+      reserved.merge(name, bytes, Math::max);
+    }
+    return fills == 0;
   }
 
   @Override
@@ -108,6 +123,9 @@ final class SimulatedFiles implements HostFiles {
 
   @Override
   public void truncate(String name, long size) {
+    if (size < size(name)) {
+      reserved.remove(name);
+    }
     change(false, files -> files.truncate(name, size));
   }
 
@@ -118,6 +136,7 @@ final class SimulatedFiles implements HostFiles {
 
   @Override
   public void delete(String name) {
+    reserved.remove(name);
     change(false, files -> files.delete(name));
   }
 

@@ -173,6 +173,12 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
         });
   }
 
+  /** Begins or ends a time in which the packet log has no room; for the habit {@code full-disk}. */
+  public void fillPacketLogDisk(boolean on) {
+    ((SimulatedFiles) Objects.requireNonNull(assignment.setup().hosts()).files()).fill(on);
+    at.wake();
+  }
+
   /** Sets who is told of each step that a local host has finished. */
   public void reportStepsTo(ObjLongConsumer<Host> receiver) {
     steps = receiver;
@@ -273,7 +279,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   /** The program ends with its process, and its memory stays. */
   void stop() {
     if (fastPath != null) {
-      fastPath.finishRun();
+      fastPath.stop();
       earlierCounts = fastPathCounts();
     }
     fastPath = null;
@@ -423,8 +429,8 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     return at.handOut(to, frame);
   }
 
-  boolean writeTo(Host to, byte[] frame) {
-    return at.writeTo(to, frame);
+  boolean writeTo(Host to, byte[] frame, int bufferBytes) {
+    return at.writeTo(to, frame, bufferBytes);
   }
 
   @Override

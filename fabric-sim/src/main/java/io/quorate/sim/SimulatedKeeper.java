@@ -102,7 +102,7 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
     this.servers = servers;
     this.answered = answered;
     this.files =
-        habits.contains(ServerHabit.ON_DISK)
+        habits.contains(ServerHabit.ON_DISK) || habits.contains(ServerHabit.FULL_DISK)
             ? new SimulatedFiles(simulator, random.split("files"), hasBadDisk, answered)
             : new MemoryFiles();
   }

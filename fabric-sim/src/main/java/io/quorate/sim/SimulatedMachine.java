@@ -41,7 +41,9 @@ final class SimulatedMachine implements Registers {
   /** Null unless the fabric is on disks. */
   static @Nullable SimulatedMachine of(Simulator simulator, SwitchInstance.Setup setup) {
     HostSetup hosts = setup.hosts();
-    return hosts != null && hosts.files() instanceof SimulatedFiles files
+    return hosts != null
+            && hosts.upkeep().isOnDisk()
+            && hosts.files() instanceof SimulatedFiles files
         ? new SimulatedMachine(simulator, setup, files, (SimulatedKeeper) hosts.keeper())
         : null;
   }

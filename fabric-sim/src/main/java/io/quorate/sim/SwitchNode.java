@@ -303,12 +303,12 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   }
 
   /** The fast path writes to a host's port, past the tables. False if the frame is lost there. */
-  boolean writeTo(Host to, byte[] frame) {
+  boolean writeTo(Host to, byte[] frame, int bufferBytes) {
     Lane lane = hostLanes.get(to.name());
     if (lane == null || planeDown || !lane.carrier() || !lane.hasRoom()) {
       return false;
     }
-    lane.send(frame);
+    lane.send(frame, bufferBytes);
     return true;
   }
 

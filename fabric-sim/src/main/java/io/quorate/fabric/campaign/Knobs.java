@@ -54,6 +54,7 @@ public final class Knobs {
   private static final int LONG_VALUE_BYTES = 50;
   private static final int VALUE_SCALES = 3;
   private static final int LONGEST_VALUE_BYTES = 4_000;
+  private static final int FULL_FRAME_SPARE_BYTES = 150;
   private static final int RETRYING_ONE_IN = 8;
   private static final int OTHER_PROTOCOL_ONE_IN = 8;
   private static final int FRAGMENTING_ONE_IN = 8;
@@ -193,7 +194,13 @@ public final class Knobs {
     SeededRandom other = this.random.split("protocol");
     if (other.nextInt(OTHER_PROTOCOL_ONE_IN) == 0) {
       Protocol protocol = other.nextBoolean() ? Protocol.MEMCACHED : Protocol.DNS;
-      return drawn.with(drawn.workload().withProtocol(protocol)).with(protocol);
+      Workload spoken = drawn.workload().withProtocol(protocol);
+      // A short request then gets a reply that nearly fills a frame.
+      boolean isLong = protocol == Protocol.MEMCACHED && other.nextBoolean();
+      int bytes = mtuBytes - FULL_FRAME_SPARE_BYTES - other.nextInt(FULL_FRAME_SPARE_BYTES);
+      return drawn
+          .with(isLong ? spoken.withLongValues(Math.min(bytes, LONGEST_VALUE_BYTES)) : spoken)
+          .with(protocol);
     }
     // A compare-and-set has two values, which then exceed a small frame.
     boolean isLong = mtuBytes <= SMALL_MTU_BYTES && random.nextInt(FRAGMENTING_ONE_IN) == 0;

@@ -205,9 +205,14 @@ final class RunContext {
    * those habits have harmed nothing yet.
    */
   boolean isUndisturbed() {
+    return hasHadNoFault() && setbacks.isEmpty();
+  }
+
+  /** As {@link #isUndisturbed}, whatever the habits have caused. */
+  boolean hasHadNoFault() {
     long habits =
         scenario.faults().faults().stream().filter(e -> e.fault() instanceof Fault.Servers).count();
-    return faults.begunCount() <= habits && !losesFramesWithoutFaults();
+    return faults.begunCount() <= habits && !losesFrames();
   }
 
   /**
@@ -215,8 +220,11 @@ final class RunContext {
    * queue, or a disruption such as a restart of the servers.
    */
   boolean losesFramesWithoutFaults() {
-    return !setbacks.isEmpty()
-        || scenario.fabric().links().stream().anyMatch(link -> link.loss() > 0)
+    return !setbacks.isEmpty() || losesFrames();
+  }
+
+  private boolean losesFrames() {
+    return scenario.fabric().links().stream().anyMatch(link -> link.loss() > 0)
         || fabric.switches().values().stream().anyMatch(each -> each.messagesOverflowed() > 0)
         || overflows() > 0;
   }

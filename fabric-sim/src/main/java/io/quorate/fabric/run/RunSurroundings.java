@@ -82,6 +82,11 @@ record RunSurroundings(RunContext run) implements Surroundings {
   }
 
   @Override
+  public boolean hasHadNoFault() {
+    return run.hasHadNoFault();
+  }
+
+  @Override
   public boolean isUndisturbed() {
     return run.isUndisturbed();
   }

@@ -11,10 +11,14 @@ public final class InterpretedProgram {
   /** What a run finds of its machine. */
   public interface Kernel {
 
-    long nowNs();
+    long clockNs();
 
-    /** Sends a frame into an interface, or out of it; false if the frame is lost. */
-    boolean send(int interfaceIndex, boolean isIngress, byte[] frame);
+    /**
+     * Sends a frame into an interface, or out of it; false if the frame is lost.
+     *
+     * @param longestBytes the longest frame that its buffer has held in this run
+     */
+    boolean send(int interfaceIndex, boolean isIngress, byte[] frame, int longestBytes);
   }
 
   private static final long[] ON_PORT = linked(0);
@@ -45,6 +49,7 @@ public final class InterpretedProgram {
   private final long origin;
 
   private byte[] frame;
+  private int longestBytes;
 
   private InterpretedProgram(
       long[] code, ByteBuffer memory, Kernel kernel, long origin, byte[] frame) {
@@ -52,6 +57,7 @@ public final class InterpretedProgram {
     this.kernel = kernel;
     this.origin = origin;
     this.frame = frame;
+    this.longestBytes = frame.length;
     context.putInt(LENGTH, frame.length);
   }
 
@@ -83,12 +89,13 @@ public final class InterpretedProgram {
 
   private long call(int number, long[] registers) {
     return switch (number) {
-      case KTIME_GET_NS -> kernel.nowNs();
+      case KTIME_GET_NS -> kernel.clockNs();
       case GET_SMP_PROCESSOR_ID, GET_SOCKET_COOKIE -> origin;
       case SKB_LOAD_BYTES, SKB_STORE_BYTES ->
           copy(number == SKB_LOAD_BYTES, (int) registers[2], registers[3], (int) registers[4]);
       case SKB_CHANGE_TAIL -> {
         frame = Arrays.copyOf(frame, (int) registers[2]);
+        longestBytes = Math.max(longestBytes, frame.length);
         context.putInt(LENGTH, frame.length);
         yield 0;
       }
@@ -97,7 +104,9 @@ public final class InterpretedProgram {
         yield 0;
       }
       case CLONE_REDIRECT ->
-          kernel.send((int) registers[2], registers[3] != 0, frame.clone()) ? 0 : NET_XMIT_DROP;
+          kernel.send((int) registers[2], registers[3] != 0, frame.clone(), longestBytes)
+              ? 0
+              : NET_XMIT_DROP;
       case RINGBUF_OUTPUT -> 0; // A simulated process never sleeps through a call.
       default -> throw new IllegalStateException("helper " + number + " is unknown");
     };

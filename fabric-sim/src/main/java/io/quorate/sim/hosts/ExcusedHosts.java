@@ -39,6 +39,7 @@ final class ExcusedHosts {
                     ServerHabit.LATE,
                     ServerHabit.GREETING,
                     ServerHabit.TRAILER,
+                    ServerHabit.RARE_TRAILER,
                     ServerHabit.RANDOM)
                 .anyMatch(habits::contains);
   }

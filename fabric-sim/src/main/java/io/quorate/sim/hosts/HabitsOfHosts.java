@@ -36,6 +36,7 @@ final class HabitsOfHosts implements Observer {
   private static final long LATE_NS = 600_000_000;
   private static final int LATE_ONE_IN = 256;
   private static final int RANDOM_ONE_IN = 64;
+  private static final int SMALL_SOCKET_BYTES = 32 << 10;
 
   /** A few requests may overlap anew, whose replies no switch has remembered. */
   private static final int OVERLAPS_MAX = 100;
@@ -180,12 +181,13 @@ final class HabitsOfHosts implements Observer {
     return SeededRandom.mix(Arrays.hashCode(bytes) + 1L) % all == 0;
   }
 
-  ServedPort.Manner of(String host) {
-    return new Manner(host, habits.contains(ServerHabit.KEPT_FILES) && random.nextBoolean());
+  ServedPort.Manner of(String host, ServerWatch watch) {
+    return new Manner(host, watch, habits.contains(ServerHabit.KEPT_FILES) && random.nextBoolean());
   }
 
   private final class Manner implements ServedPort.Manner {
     private final String host;
+    private final ServerWatch watch;
     private boolean showsFiles;
 
     /** The index of the latest request that any server of this host has had. */
@@ -206,9 +208,27 @@ final class HabitsOfHosts implements Observer {
 
     private int overlaps;
 
-    Manner(String host, boolean showsFiles) {
+    Manner(String host, ServerWatch watch, boolean showsFiles) {
       this.host = host;
+      this.watch = watch;
       this.showsFiles = showsFiles;
+    }
+
+    @Override
+    public int bufferBytes() {
+      return habits.contains(ServerHabit.SMALL_SOCKET)
+          ? SMALL_SOCKET_BYTES
+          : ServedPort.Manner.super.bufferBytes();
+    }
+
+    @Override
+    public void overflowed() {
+      watch.overflowed(host);
+    }
+
+    @Override
+    public void ended() {
+      watch.ended(host);
     }
 
     @Override
@@ -233,6 +253,7 @@ final class HabitsOfHosts implements Observer {
 
     @Override
     public void restarted() {
+      watch.restarted(host);
       isFirst = false;
       replayed = latest + 1;
       hasDeviated |= keepsState();

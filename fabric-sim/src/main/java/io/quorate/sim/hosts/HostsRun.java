@@ -59,6 +59,7 @@ public final class HostsRun {
   private final EqualAnswers equalAnswers;
   private final HostAgreement agreement;
   private final ExcusedHosts excused;
+  private final ServerWatch watch;
 
   /** Null unless the servers run under the log's clock. */
   public final @Nullable ClockedHosts clocked;
@@ -86,6 +87,8 @@ public final class HostsRun {
     this.saves = new SaveWatch(context, servers, report);
     this.refusals = new RefusedWrites(context, serviceFabric);
     this.excused = new ExcusedHosts(context, this::breaksConditions);
+    long hosts = serviceFabric.hosts().stream().filter(serviceFabric::serves).count();
+    this.watch = new ServerWatch(context, hosts, this::breaksConditions, report);
     this.equalAnswers = new EqualAnswers(report);
     Service service = serviceFabric.service();
     boolean hasHosts = service.delivery() == Service.Delivery.PACKETS;
@@ -110,6 +113,9 @@ public final class HostsRun {
       observers.add(ofHosts);
       observers.add(ofHosts.replays);
     }
+    if (hasHosts && habits.contains(ServerHabit.FULL_DISK)) {
+      SharedDisk.plan(context, serviceIndex);
+    }
   }
 
   public List<Observer> observers() {
@@ -119,7 +125,7 @@ public final class HostsRun {
   /** Starts the service on one of its hosts. */
   public void serve(HostNode host) {
     ServedPort server = host.serve(serviceFabric.service().udpPort(), () -> start(host.name()));
-    server.behave(ofHosts.of(host.name()), refusals.flawsOf(host.name()));
+    server.behave(ofHosts.of(host.name(), watch), refusals.flawsOf(host.name()));
     if (clocked == null) {
       watchWhileSpared(host.name(), server);
     }
@@ -214,6 +220,7 @@ public final class HostsRun {
     events.add(event);
     excused.noted(event);
     if (event.kind() == HostEvent.Kind.BACK) {
+      watch.cameBack(event.host());
       ofHosts.replays.cameBack(event.host(), status(serverOf(event.host())).packets());
     }
   }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ServiceWithHabits implements UdpService {
 
   private static final int QUIET_ONE_IN = 64;
+  private static final int TRAILER_ONE_IN = 128;
   private static final String GREETING = "* working";
 
   private final UdpService service;
@@ -50,7 +51,9 @@ final class ServiceWithHabits implements UdpService {
       datagrams.add(GREETING.getBytes(StandardCharsets.US_ASCII));
     }
     datagrams.addAll(service.datagrams(reply));
-    if (habits.contains(ServerHabit.TRAILER)) {
+    if (habits.contains(ServerHabit.TRAILER)
+        || (habits.contains(ServerHabit.RARE_TRAILER)
+            && SeededRandom.mix(Arrays.hashCode(reply)) % TRAILER_ONE_IN == 0)) {
       datagrams.add(DuplicateRequestCache.request(reply).getBytes(StandardCharsets.ISO_8859_1));
     }
     return datagrams;

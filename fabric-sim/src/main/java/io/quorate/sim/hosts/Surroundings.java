@@ -45,6 +45,9 @@ public interface Surroundings {
   /** True if nothing can have lost a frame or harmed a server yet. */
   boolean isUndisturbed();
 
+  /** True if no fault has begun and no link has lost a frame; habits do not count. */
+  boolean hasHadNoFault();
+
   long loadEndNs();
 
   /** When the liveness bound begins. */

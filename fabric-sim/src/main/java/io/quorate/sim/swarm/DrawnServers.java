@@ -19,7 +19,7 @@ import java.util.Set;
 /**
  * Gives the servers of half of the runs some {@link ServerHabit}s. Each habit has random numbers of
  * its own, so a new one changes no run in which it is off. Servers of either half may run under the
- * log's clock.
+ * log's clock, or have a small socket or a full disk.
  */
 public final class DrawnServers {
 
@@ -45,7 +45,8 @@ public final class DrawnServers {
       boolean isClock = habit == ServerHabit.DETERMINISTIC;
       SeededRandom own =
           isClock ? new SeededRandom(seed).split("ticks") : random.split(habit.word());
-      if ((isClock || !isPlain)
+      boolean isOfMachine = habit == ServerHabit.FULL_DISK || habit == ServerHabit.SMALL_SOCKET;
+      if ((isClock || isOfMachine || !isPlain)
           && own.nextInt(oneIn(habit)) == 0
           && suits(habit, application, habits)) {
         habits.add(habit);
@@ -101,9 +102,10 @@ public final class DrawnServers {
           KEPT_SOCKET,
           CONNECTED,
           BATCHES,
-          ODD_STREAMS ->
+          ODD_STREAMS,
+          RARE_TRAILER ->
           4;
-      case WRONG_REPLAY, REFUSED_WRITES, DROPPED_WRITES -> 3;
+      case WRONG_REPLAY, REFUSED_WRITES, DROPPED_WRITES, FULL_DISK, SMALL_SOCKET -> 3;
       case CLOCK, RANDOM, KEPT_FILES, NO_QUICK_CHECK -> 6;
       case DETERMINISTIC,
           ON_DISK,
@@ -125,14 +127,24 @@ public final class DrawnServers {
     boolean isKeyValue = application == Protocol.KEY_VALUE;
     boolean isOurs = !Spared.CHANGES_TO_USERS_SERVICES.when(!(application instanceof Protocol));
     return switch (habit) {
-      case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW, KEPT_SOCKET, NO_QUICK_CHECK, CONNECTED ->
+      case OWN,
+          UNSAVED,
+          SHORT_LOG,
+          SLOW_LOOKS,
+          SLOW,
+          KEPT_SOCKET,
+          NO_QUICK_CHECK,
+          CONNECTED,
+          FULL_DISK,
+          SMALL_SOCKET ->
           true;
       case BATCHES, DETERMINISTIC, LATE, CLOCK, KEPT_FILES -> isOurs;
       case WRONG_REPLAY -> isOurs && !application.hasStreams();
       case QUIET ->
           !Spared.REPLIES_OUTSIDE_THE_PROTOCOL.when(
               !isKeyValue && application != Protocol.MEMCACHED);
-      case GREETING, TRAILER, RANDOM -> !Spared.REPLIES_OUTSIDE_THE_PROTOCOL.when(!isKeyValue);
+      case GREETING, TRAILER, RARE_TRAILER, RANDOM ->
+          !Spared.REPLIES_OUTSIDE_THE_PROTOCOL.when(!isKeyValue);
       case ODD_STREAMS -> false; // It is drawn by itself, for aimed runs too.
       case ON_DISK,
           IMAGES,

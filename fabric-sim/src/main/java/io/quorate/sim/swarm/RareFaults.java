@@ -46,8 +46,18 @@ final class RareFaults {
       rare.perhaps("torn log", () -> new Fault.LogTorn(draws.pick(targets.members())));
       rare.perhaps("lost log", () -> new Fault.LogLost(draws.pick(targets.members())));
       rare.perhaps("foreign disk", () -> new Fault.DiskForeign(draws.pick(targets.members())));
+      rare.perhapsFillSharedDisk(targets.members());
     }
     return times.faults();
+  }
+
+  private void perhapsFillSharedDisk(List<String> members) {
+    draws.turnTo("shared disk");
+    if (draws.oneIn(ONE_IN)) {
+      long atNs = times.someTime(draws, others);
+      long lengthNs = times.anyDuration(draws);
+      members.forEach(each -> times.add(atNs, lengthNs, new Fault.DiskFull(each)));
+    }
   }
 
   private void perhaps(String stream, Supplier<Fault> kind) {

@@ -40,8 +40,8 @@ import java.util.random.RandomGenerator;
  *       member, even while the leader is down or another change is pending. In a few runs, a member
  *       gets an empty, restored or foreign disk during a replacement.
  *   <li>{@code log-torn}, {@code log-lost}, {@code disk-foreign}, {@code controller-cut}, {@code
- *       data-plane-down} and {@code link-down} of a client each come in one of twelve runs without
- *       a script.
+ *       data-plane-down}, {@code link-down} of a client and {@code disk-full} of all members at
+ *       once each come in one of twelve runs without a script.
  *   <li>With {@code delivery: packets}, service hosts fail in about half of the runs: one, those of
  *       one switch, several or all. They crash and pause, and their links lose, corrupt and delay
  *       frames or go down. They also reboot, beside any other fault.

@@ -41,6 +41,17 @@ final class FastPathBugs {
                   "program-trusts-a-new-server",
                   "The program does not notice that another socket answers.")
               .in(Mutant.PROGRAM, "__sync_fetch_and_add(&h->changes, 1);", ""),
+          named(
+                  "program-fills-the-socket",
+                  "The program's window ignores that a request has another frame's buffer.")
+              .in(
+                  "fabric/fastpath/LentHost",
+                  "loan.window(Bytecode.FRAME_BYTES_MAX)",
+                  "loan.window(64)"),
+          named(
+                  "program-outruns-the-disk",
+                  "The program feeds requests for which the log has no room set aside.")
+              .in("fabric/fastpath/HostTerms", "? log.reserve() : 0", "? Long.MAX_VALUE : 0"),
           named("fast-path-journal-left", "The process goes on although the journal is not empty.")
               .in(FAST_PATH, "seize(LoadedProgram.HELD); catchUp();", "seize(LoadedProgram.HELD);"),
           named(

@@ -50,6 +50,9 @@ final class Hunt {
   /** Ends the name of a fabric on which two busy servers restart at once, and agree by mistake. */
   static final String RESTARTS = "-restarts";
 
+  /** Ends the name of a fabric whose only fault is a full disk, for which no server may end. */
+  static final String FULL_DISK = "-full-disk";
+
   /** Each fabric has a range of seeds of its own, since a seed turns the same knobs on all. */
   private static final int RANGE = 1_024;
 

@@ -165,6 +165,9 @@ final class PlantedBugsTest {
     if (bug.name().equals("program-trusts-a-new-server")) {
       return Hunt.FAST + Hunt.RESTARTS;
     }
+    if (bug.name().equals("program-outruns-the-disk")) {
+      return Hunt.FAST + Hunt.FULL_DISK;
+    }
     if (FastPathBugs.ALL.contains(bug)) {
       return Hunt.FAST;
     }

@@ -59,6 +59,7 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
                     Hunt.QUIET,
                     Hunt.UNSURE,
                     Hunt.RESTARTS,
+                    Hunt.FULL_DISK,
                     Hunt.REFUSING),
                 ""));
     Workload workload = name.endsWith(Hunt.REDIS) ? Workload.parse("redis") : Workload.DEFAULT;
@@ -83,6 +84,12 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
       FaultSchedule faults = Disturbances.addTo(new FaultSchedule(reboots));
       Workload busy = Workload.parse("kv:think=0");
       return seed -> new Scenario(fabric, busy, faults, seed, 2 * STRAY_NS, Protocol.KEY_VALUE);
+    }
+    if (name.endsWith(Hunt.FULL_DISK)) {
+      FaultSchedule full =
+          Disturbances.addTo(
+              DrawnServers.with(EnumSet.of(ServerHabit.FULL_DISK), FaultSchedule.NONE));
+      return seed -> new Scenario(fabric, workload, full, seed, STRAY_NS, Protocol.KEY_VALUE);
     }
     if (name.endsWith(Hunt.QUIET)) {
       List<TimedFault> losses =

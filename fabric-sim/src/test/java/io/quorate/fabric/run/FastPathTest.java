@@ -39,6 +39,8 @@ final class FastPathTest {
         now.requests() - before.requests(),
         now.ordered() - before.ordered(),
         now.answered() - before.answered(),
+        now.fed() - before.fed(),
+        now.forHosts() - before.forHosts(),
         0,
         0);
   }
@@ -61,6 +63,7 @@ final class FastPathTest {
 
     assertThat(counts.ordered()).isGreaterThan(counts.requests() * 9 / 10);
     assertThat(counts.answered()).isGreaterThan(counts.requests() * 9 / 10);
+    assertThat(counts.fed()).isGreaterThan(counts.forHosts() * 9 / 10);
   }
 
   @ParameterizedTest
@@ -105,6 +108,60 @@ final class FastPathTest {
 
     assertThat(run.violations()).isEmpty();
     assertThat(run.count(Figure.KERNEL_ANSWERED)).isPositive();
+  }
+
+  @Test
+  void theProgramFeedsAgainAfterAReplyOfTwoDatagrams() {
+    RunContext run =
+        new RunContext(
+            scenario("wan-three-fast")
+                .seed(SEED)
+                .asking("think=2ms")
+                .lasting("2s")
+                .at("0s", "servers: rare-trailer")
+                .scenario(),
+            Outputs.NONE);
+    run.start();
+    run.simulator.runUntil(SECOND_NS);
+    FastPathCounts before = run.fabric.fastPathCounts();
+    run.simulator.runUntil(2 * SECOND_NS);
+    FastPathCounts now = run.fabric.fastPathCounts();
+
+    assertThat(run.violations).isEmpty();
+    assertThat(now.fed() - before.fed()).isGreaterThan((now.forHosts() - before.forHosts()) / 4);
+  }
+
+  /** The habit fills the disk at times that the seed draws. */
+  @ParameterizedTest
+  @ValueSource(longs = {SEED + 8, SEED + 16, SEED + 24})
+  void requestsWaitForAFullDiskAndNoServerEnds(long seed) {
+    RunResult run =
+        scenario("wan-three-fast")
+            .seed(seed)
+            .asking("think=2ms")
+            .lasting("0.3s")
+            .at("0s", "servers: full-disk")
+            .isFine();
+
+    assertThat(run.count(Figure.KERNEL_ANSWERED)).isPositive();
+    assertThat(run.count(Figure.HOSTS_MISSED) + run.count(Figure.HOSTS_RESTARTED)).isZero();
+  }
+
+  /** Each long reply carries the next short request to a server that has a backlog. */
+  @ParameterizedTest
+  @ValueSource(strings = {"slow", "small-socket"})
+  void aSlowServersSocketHoldsWhatTheProgramSends(String habit) {
+    RunResult run =
+        scenario("wan-three-fast")
+            .seed(SEED)
+            .speaking("memcached:clients=12,think=0,bytes=1250")
+            .lasting("0.15s")
+            .at("0s", "servers: " + habit)
+            .at("80ms", "pause: h2", "for: 8ms")
+            .isFine();
+
+    assertThat(run.count(Figure.KERNEL_ANSWERED)).isPositive();
+    assertThat(run.count(Figure.HOSTS_MISSED)).isZero();
   }
 
   @Test

@@ -87,6 +87,22 @@ class ComebackTest {
   }
 
   @Test
+  void aStalledServerWithASmallSocketGetsOnlyWhatFits() {
+    rack.server("h1").bufferBytes = 16 << 10;
+    rack.started();
+    add(10);
+
+    rack.stall("h1", "h2");
+    for (int i = 0; i < 100; i++) {
+      rack.send(id(added++) + "add");
+    }
+    rack.run(5);
+
+    assertThat(rack.server("h1").waitedMax).as("each costs at least 832 bytes").isBetween(2, 14);
+    assertThat(rack.server("h2").waitedMax).isEqualTo(64);
+  }
+
+  @Test
   void aStalledServerLosesNothingAndNeedsNoRestart() {
     rack.started();
     rack.server("h2").stall(true);

@@ -87,6 +87,7 @@ final class Server {
   boolean isConnected;
   boolean isRemnant;
   String keptFile = "";
+  int bufferBytes = HostKeeper.Look.DEFAULT_BUFFER_BYTES;
 
   /** The most requests that have waited for the present server at once. */
   int waitedMax;
@@ -119,7 +120,15 @@ final class Server {
 
   HostKeeper.Look look() {
     return new HostKeeper.Look(
-        socket, !queue.isEmpty(), received, sent, probes, isConnected, isRemnant, keptFile);
+        socket,
+        !queue.isEmpty(),
+        received,
+        sent,
+        probes,
+        isConnected,
+        isRemnant,
+        keptFile,
+        bufferBytes);
   }
 
   void restart() {

@@ -10,6 +10,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.ByteOrder;
+import java.util.OptionalInt;
 
 /**
  * Asks the kernel which socket would get a datagram for one address and port, by sock_diag(7). That
@@ -35,17 +36,22 @@ public final class UdpLookup implements AutoCloseable {
   private static final int FLAGS_AT = 6;
   private static final int FAMILY_AT = 16;
   private static final int PROTOCOL_AT = 17;
+  private static final int EXTENSIONS_AT = 18;
   private static final int DESTINATION_PORT_AT = 26;
   private static final int DESTINATION_AT = 44;
   private static final int COOKIE_AT = 64;
   private static final int REQUEST_BYTES = 72;
   private static final int INODE_AT = 84;
-  private static final int ANSWER_BYTES = 88;
+  private static final int ATTRIBUTES_AT = 88;
+  private static final int ANSWER_BYTES_MAX = 256;
+
+  /** The attribute with the socket's memory. Its second number is the receive buffer's size. */
+  private static final int INET_DIAG_SKMEMINFO = 7;
 
   private final Arena arena = Arena.ofAuto();
   private final MemorySegment state = Native.newState(arena);
   private final MemorySegment request = arena.allocate(REQUEST_BYTES, Long.BYTES);
-  private final MemorySegment answer = arena.allocate(ANSWER_BYTES, Long.BYTES);
+  private final MemorySegment answer = arena.allocate(ANSWER_BYTES_MAX, Long.BYTES);
   private int descriptor;
 
   /** Opens the lookup in the calling thread's namespace. */
@@ -58,6 +64,7 @@ public final class UdpLookup implements AutoCloseable {
     request.set(JAVA_BYTE, PROTOCOL_AT, IPPROTO_UDP);
     request.set(SHORT.withOrder(ByteOrder.BIG_ENDIAN), DESTINATION_PORT_AT, (short) port);
     request.set(INT.withOrder(ByteOrder.BIG_ENDIAN), DESTINATION_AT, ipv4);
+    request.set(JAVA_BYTE, EXTENSIONS_AT, (byte) (1 << (INET_DIAG_SKMEMINFO - 1)));
     request.set(LONG, COOKIE_AT, ANY_COOKIE);
     var _ = inode(); // The first call links the functions, and may load the kernel's module.
   }
@@ -67,19 +74,31 @@ public final class UdpLookup implements AutoCloseable {
    * device, or if the kernel lacks {@code udp_diag}.
    */
   public long inode() {
-    boolean isFound =
-        descriptor >= 0
-            && transfers(WRITE, request)
-            && transfers(READ, answer)
-            && answer.get(SHORT, TYPE_AT) == SOCK_DIAG_BY_FAMILY;
-    return isFound ? Integer.toUnsignedLong(answer.get(INT, INODE_AT)) : 0;
+    return ask() == 0 ? 0 : Integer.toUnsignedLong(answer.get(INT, INODE_AT));
+  }
+
+  /** The size of the socket's receive buffer; empty where {@link #inode} is 0. */
+  public OptionalInt bufferBytes() {
+    long end = ask();
+    for (long at = ATTRIBUTES_AT; at + 12 <= end; at += (answer.get(SHORT, at) + 3) & ~3) {
+      if (answer.get(SHORT, at + 2) == INET_DIAG_SKMEMINFO) {
+        return OptionalInt.of(answer.get(INT, at + 8));
+      }
+    }
+    return OptionalInt.empty();
+  }
+
+  /** The length of the answer; 0 if it describes no socket. */
+  private long ask() {
+    long bytes =
+        descriptor >= 0 && transfer(WRITE, request) == REQUEST_BYTES ? transfer(READ, answer) : 0;
+    return bytes >= ATTRIBUTES_AT && answer.get(SHORT, TYPE_AT) == SOCK_DIAG_BY_FAMILY ? bytes : 0;
   }
 
   /** The kernel answers within the write, and cuts a longer answer off. */
-  private boolean transfers(MethodHandle call, MemorySegment bytes) {
+  private long transfer(MethodHandle call, MemorySegment bytes) {
     try {
-      return (long) call.invokeExact(state, descriptor, bytes, bytes.byteSize())
-          == bytes.byteSize();
+      return (long) call.invokeExact(state, descriptor, bytes, bytes.byteSize());
     } catch (Throwable e) {
       throw Native.unexpected(e);
     }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -57,14 +58,19 @@ public final class PortSockets implements AutoCloseable {
   private final Supplier<ServerFacts> facts;
   private @Nullable FileChannel counters;
   private final QuickCheck quickCheck;
+
+  /** Not the quick check's, which another thread uses. */
+  private final @Nullable UdpLookup lookup;
+
   private long known;
 
   /** The connected sockets that were last seen beside one that listens. */
   private List<Long> ofClients = List.of();
 
-  private PortSockets(Supplier<ServerFacts> facts, @Nullable UdpLookup lookup) {
+  private PortSockets(Supplier<ServerFacts> facts, Supplier<@Nullable UdpLookup> lookups) {
     this.facts = facts;
-    this.quickCheck = new QuickCheck(lookup);
+    this.quickCheck = new QuickCheck(lookups.get());
+    this.lookup = lookups.get();
   }
 
   /** On a host that is gone, no socket is ever found. */
@@ -81,13 +87,13 @@ public final class PortSockets implements AutoCloseable {
 
   /** Reads the tables of the calling thread's namespace. */
   static PortSockets openHere(ServicePort of, Supplier<ServerFacts> facts) {
-    return new PortSockets(facts, new UdpLookup(of.host().ipv4(), of.port()))
+    return new PortSockets(facts, () -> new UdpLookup(of.host().ipv4(), of.port()))
         .open(Path.of("/proc/thread-self/net"), of);
   }
 
   /** Reads the tables in this folder. */
   static PortSockets openIn(Path tables, ServicePort of, Supplier<ServerFacts> facts) {
-    return new PortSockets(facts, null).open(tables, of);
+    return new PortSockets(facts, () -> null).open(tables, of);
   }
 
   private PortSockets open(Path tables, ServicePort of) {
@@ -156,7 +162,9 @@ public final class PortSockets implements AutoCloseable {
           counter(counts, "Icmp", "InEchoReps"),
           sockets.stream().anyMatch(Socket::isConnected),
           facts.sockets().contains(known) && !facts.survivorsByNow(restarts).isEmpty(),
-          restarts == facts.restarts() && facts.sockets().contains(known) ? facts.keptFile() : "");
+          restarts == facts.restarts() && facts.sockets().contains(known) ? facts.keptFile() : "",
+          (lookup == null ? OptionalInt.empty() : lookup.bufferBytes())
+              .orElse(HostKeeper.Look.DEFAULT_BUFFER_BYTES));
     } catch (IOException hostIsGone) {
       return HostKeeper.Look.NONE;
     }
@@ -265,6 +273,9 @@ public final class PortSockets implements AutoCloseable {
   @Override
   public void close() {
     quickCheck.close();
+    if (lookup != null) {
+      lookup.close();
+    }
     closeAll(files);
   }
 

@@ -3,6 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
+import io.quorate.ovs.xdp.KernelClock;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -19,7 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Lets other processes withdraw a switch's cache before they change its tables, whether its owner
- * runs, is paused or is dead. They share a mapped file.
+ * runs, is paused or is dead. They share a mapped file, whose times are the kernel's.
  *
  * <p>The owner opens the cache only for a short lease. It writes the lease's end and then checks
  * that no change has begun since it read the tables. Another process counts its change and then
@@ -82,10 +83,12 @@ public final class CacheLease {
   }
 
   void change(Runnable change) {
-    set(BEGUN_AT, System.nanoTime());
+    set(BEGUN_AT, KernelClock.at(System.nanoTime()));
     LONG.getAndAdd(shared, BEGUN, 1L);
     try {
-      var _ = Wait.atMost(Duration.ofSeconds(1), () -> get(LEASE_END) < System.nanoTime());
+      var _ =
+          Wait.atMost(
+              Duration.ofSeconds(1), () -> get(LEASE_END) < KernelClock.at(System.nanoTime()));
       change.run();
     } finally {
       LONG.getAndAdd(shared, ENDED, 1L);
@@ -102,7 +105,7 @@ public final class CacheLease {
     long ended = get(ENDED);
     long begun = get(BEGUN);
     long unfinished = begun - ended;
-    if (unfinished < abandoned || nowNs - get(BEGUN_AT) > CHANGE_MAX_NS) {
+    if (unfinished < abandoned || KernelClock.at(nowNs) - get(BEGUN_AT) > CHANGE_MAX_NS) {
       abandoned = unfinished;
     }
     return unfinished == abandoned ? begun + ended : CHANGING;
@@ -110,7 +113,7 @@ public final class CacheLease {
 
   /** True if the owner may keep a cache of this version open until then. */
   boolean extend(long version, long untilNs) {
-    set(LEASE_END, untilNs);
+    set(LEASE_END, KernelClock.at(untilNs));
     return get(BEGUN) + get(ENDED) == version;
   }
 

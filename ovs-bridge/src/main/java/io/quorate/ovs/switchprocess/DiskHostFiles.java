@@ -4,6 +4,7 @@ import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.file.BadFile;
 import io.quorate.hosts.driver.HostFiles;
+import io.quorate.ovs.port.Preallocation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -47,6 +48,9 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
   private static final class Open {
     final FileChannel channel;
     long size;
+
+    /** The file has blocks up to this length. */
+    long reserved;
 
     Open(FileChannel channel) throws IOException {
       this.channel = channel;
@@ -143,7 +147,9 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
 
   @Override
   public boolean write(String name, long at, byte[] bytes) {
-    if (!room.take(bytes.length)) {
+    Open known = open.get(name);
+    boolean isReserved = known != null && at + bytes.length <= known.reserved;
+    if (!isReserved && !room.take(bytes.length)) {
       return false;
     }
     long before = size(name);
@@ -160,6 +166,18 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
     } finally {
       changed.add(name); // Not before, or a sync that begins meanwhile could miss the bytes.
     }
+  }
+
+  @Override
+  public boolean reserve(String name, long bytes) {
+    Open file = attempt(name, () -> open(name));
+    long from = Math.max(file.size, file.reserved);
+    if (bytes > from
+        && room.take(Math.toIntExact(bytes - from))
+        && Preallocation.allocate(directory.resolve(name), from, bytes)) {
+      file.reserved = bytes;
+    }
+    return bytes <= Math.max(file.size, file.reserved);
   }
 
   @Override
@@ -183,6 +201,7 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
       Open file = attempt(name, () -> open(name));
       attempt(name, () -> file.channel.truncate(size));
       file.size = size;
+      file.reserved = 0;
       changed.add(name);
     }
   }

@@ -1,5 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.base.json.JsonKey;
 import io.quorate.fabric.fastpath.FastPathCounts;
 import java.util.Collection;
 import java.util.List;
@@ -12,13 +13,25 @@ import java.util.stream.Collectors;
  *
  * @param obstacle why a member or an edge has no fast path; otherwise empty
  */
-public record FastPathStatus(long requests, long ordered, long answered, String obstacle) {
+public record FastPathStatus(
+    long requests,
+    long ordered,
+    long answered,
+    long fed,
+    @JsonKey("for-hosts") long forHosts,
+    String obstacle) {
 
   /** Begins the description of a fast path that has seen requests. */
   public static final String USED = "the kernel ordered";
 
   static FastPathStatus of(FastPathCounts counts, String obstacle) {
-    return new FastPathStatus(counts.requests(), counts.ordered(), counts.answered(), obstacle);
+    return new FastPathStatus(
+        counts.requests(),
+        counts.ordered(),
+        counts.answered(),
+        counts.fed(),
+        counts.forHosts(),
+        obstacle);
   }
 
   /** The sum over these switches. */
@@ -29,6 +42,8 @@ public record FastPathStatus(long requests, long ordered, long answered, String 
         all.stream().mapToLong(FastPathStatus::requests).sum(),
         all.stream().mapToLong(FastPathStatus::ordered).sum(),
         all.stream().mapToLong(FastPathStatus::answered).sum(),
+        all.stream().mapToLong(FastPathStatus::fed).sum(),
+        all.stream().mapToLong(FastPathStatus::forHosts).sum(),
         all.stream()
             .map(FastPathStatus::obstacle)
             .filter(each -> !each.isEmpty())
@@ -43,16 +58,17 @@ public record FastPathStatus(long requests, long ordered, long answered, String 
     }
     return String.format(
         Locale.ROOT,
-        "%s %s%% of %,d requests%s%s",
+        "%s %s%% of %,d requests%s%s%s",
         USED,
-        percent(ordered),
+        percent(ordered, requests),
         requests,
-        answered == 0 ? "" : ", and answered " + percent(answered) + "%",
+        answered == 0 ? "" : ", and answered " + percent(answered, requests) + "%",
+        forHosts == 0 ? "" : "; it fed " + percent(fed, forHosts) + "% to the hosts",
         obstacle.isEmpty() ? "" : "; some switches have none (" + obstacle + ")");
   }
 
   /** A leader that has restarted has forgotten its count. */
-  private long percent(long part) {
-    return Math.min(100, 100 * part / requests);
+  private static long percent(long part, long all) {
+    return Math.min(100, 100 * part / all);
   }
 }

@@ -208,6 +208,11 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
   }
 
   @Override
+  public long clockAt(long processNs) {
+    return KernelClock.at(processNs);
+  }
+
+  @Override
   public void kick() {
     interfaces.send(switchInterface, kick, kick.length);
     var _ = interfaces.flush();

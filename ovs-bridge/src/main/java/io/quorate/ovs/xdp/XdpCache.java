@@ -131,12 +131,12 @@ public final class XdpCache implements AutoCloseable {
 
   /** Forwards until this {@link System#nanoTime}. */
   public void openUntil(long ns) {
-    LONG.setVolatile(deadline, 0L, ns);
+    LONG.setVolatile(deadline, 0L, KernelClock.at(ns));
   }
 
   /** Leaves all frames to the switch. */
   public void shut() {
-    openUntil(0);
+    LONG.setVolatile(deadline, 0L, 0L);
   }
 
   /**

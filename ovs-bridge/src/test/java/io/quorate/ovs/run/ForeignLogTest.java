@@ -106,7 +106,9 @@ final class ForeignLogTest implements InstanceOutput, HostKeeper {
       // An empty server is looked at first, and then fed.
       machine.instance().pump();
       while (!looks.isEmpty()) {
-        looks.remove().accept(new Look(1, false, 0, 0, 0, false, false, ""));
+        looks
+            .remove()
+            .accept(new Look(1, false, 0, 0, 0, false, false, "", Look.DEFAULT_BUFFER_BYTES));
       }
       machine.instance().pump();
       machine.advanceTo(40_000_000); // No other member sends its digests of the replies.

@@ -210,6 +210,19 @@ final class PortSocketsTest {
   }
 
   @Test
+  void aLookHasTheSizeOfTheReceiveBuffer() throws IOException {
+    int port = ReservedPorts.take();
+    try (PortSockets sockets = PortSockets.openHere(service(port), () -> facts);
+        UdpLookup lookup = new UdpLookup(service(port).host().ipv4(), port);
+        DatagramChannel server = shared(port)) {
+      assumeTrue(lookup.inode() != 0, "this kernel lacks udp_diag");
+      server.setOption(StandardSocketOptions.SO_RCVBUF, 10_000);
+
+      assertThat(sockets.look().bufferBytes()).as("Linux doubles it").isEqualTo(20_000);
+    }
+  }
+
+  @Test
   void withoutTheLookupTheQuickCheckFollowsTheProcesses() throws Exception {
     Process holder = new ProcessBuilder("cat").start();
     try (DatagramChannel server = shared(0);

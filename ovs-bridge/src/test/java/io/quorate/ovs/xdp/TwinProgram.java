@@ -34,8 +34,8 @@ final class TwinProgram implements InterpretedProgram.Kernel, AutoCloseable {
   private static final int TAIL = 24;
   private static final int DUTIES = 64;
   private static final int SWITCH_INTERFACE = 88;
-  private static final int INTERFACE = 1_232;
-  private static final int UNTIL_NS = 1_240;
+  private static final int INTERFACE = 1_240;
+  private static final int UNTIL_NS = 1_248;
 
   private final KernelProgram kernel = KernelProgram.attach("process", "switch", true);
   private final Interfaces interfaces = new Interfaces();
@@ -111,12 +111,12 @@ final class TwinProgram implements InterpretedProgram.Kernel, AutoCloseable {
   }
 
   @Override
-  public long nowNs() {
+  public long clockNs() {
     return 0;
   }
 
   @Override
-  public boolean send(int interfaceIndex, boolean isIngress, byte[] frame) {
+  public boolean send(int interfaceIndex, boolean isIngress, byte[] frame, int longestBytes) {
     fed += isIngress ? 0 : 1;
     return (isIngress ? forSwitch : forHost).add(HexFormat.of().formatHex(frame));
   }

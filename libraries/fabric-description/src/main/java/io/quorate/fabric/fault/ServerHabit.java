@@ -134,7 +134,16 @@ public enum ServerHabit {
    * As {@link #REFUSED_WRITES}, but the servers acknowledge those writes. The servers are {@link
    * #UNSAVED}.
    */
-  DROPPED_WRITES;
+  DROPPED_WRITES,
+
+  /** The packet logs of all members share a disk, which another program fills now and then. */
+  FULL_DISK,
+
+  /** The socket's receive buffer is about a sixth of Linux's default. */
+  SMALL_SOCKET,
+
+  /** As {@link #TRAILER}, for a few replies only. */
+  RARE_TRAILER;
 
   /** True if a server with this habit may fail to repeat its replies, and is then kept out. */
   public boolean breaksConditions() {

@@ -44,6 +44,10 @@
  *       for {@code kv}.
  *   <li>{@code trailer}: The servers send a datagram with the request's id after each reply; for
  *       {@code kv}.
+ *   <li>{@code rare-trailer}: The servers send such a datagram after one reply in 128.
+ *   <li>{@code small-socket}: The servers have a receive buffer of 32 KiB, and not of 208 KiB.
+ *   <li>{@code full-disk}: The servers' switches keep their packet logs on one disk, which another
+ *       program fills up to three times, for up to half a second.
  *   <li>{@code late}: The servers send one reply in 256 after 600 ms, and go on meanwhile.
  *   <li>{@code kept-socket}: The servers keep their socket across a restart, with the datagrams
  *       that wait there.

@@ -276,6 +276,21 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
           "sessions kept",
           "only the least recently used session is forgotten, when the table is full",
           Evidence.SESSIONS);
+  public static final Invariant SOCKETS_HOLD =
+      known(
+          "sockets hold",
+          "a switch sends a host no more requests than its server's socket holds",
+          Evidence.ALL_HOSTS);
+  public static final Invariant A_SERVER_STAYS =
+      known(
+          "a server stays",
+          "switches never end the servers of all hosts before one of them is back",
+          Evidence.ALL_HOSTS);
+  public static final Invariant HEALTHY_SERVERS_RUN =
+      known(
+          "healthy servers run",
+          "a switch ends no server that has had each request once, unless something has failed",
+          Evidence.ALL_HOSTS);
   public static final Invariant SILENT_UNTIL_RECOVERED =
       known(
           "silent until recovered",

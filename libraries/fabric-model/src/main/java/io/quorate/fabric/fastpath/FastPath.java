@@ -108,6 +108,7 @@ public final class FastPath {
   private long requests;
   private long ordered;
   private long answered;
+  private long fed;
 
   /** Takes over what the program has done for a former process. The gate is shut at first. */
   public FastPath(Parts parts, LoadedProgram program, Driver driver) {
@@ -287,6 +288,7 @@ public final class FastPath {
     }
     repeating = Fate.LEFT;
     ordered += fate == Fate.PROPOSED ? 1 : 0;
+    fed += fate == Fate.REPLIED ? 1 : 0;
     activeNs = fate == Fate.LEFT || fate == Fate.DROPPED ? activeNs : driver.nowNs();
   }
 
@@ -387,7 +389,7 @@ public final class FastPath {
     long nowNs = driver.nowNs();
     int duties = paxos == null ? 0 : paxos.write(nowNs);
     Replica replica = parts.replica();
-    if (hosts != null && hosts.write(Objects.requireNonNull(replica).nextSlot()) && duties != 0) {
+    if (hosts != null && hosts.write(Objects.requireNonNull(replica).nextSlot(), duties != 0)) {
       duties |= SharedMemory.DELIVERS;
     }
     duties |= edge == null ? 0 : edge.write(driver.isDetour());
@@ -414,6 +416,12 @@ public final class FastPath {
 
   public FastPathCounts counts() {
     return new FastPathCounts(
-        requests, ordered, answered, taken - firstTaken, memory.get(Word.LOST) - firstLost);
+        requests,
+        ordered,
+        answered,
+        fed,
+        hosts == null ? 0 : hosts.dueRequests(),
+        taken - firstTaken,
+        memory.get(Word.LOST) - firstLost);
   }
 }

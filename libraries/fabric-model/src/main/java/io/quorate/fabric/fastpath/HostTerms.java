@@ -36,6 +36,7 @@ final class HostTerms {
   private long from;
 
   private long end;
+  private long firstRequests;
 
   HostTerms(
       ServiceHosts hosts, OrderedPackets packets, SharedMemory memory, LoadedProgram program) {
@@ -76,6 +77,7 @@ final class HostTerms {
     lent.forEach(LentHost::begin);
     hosts.keepDigests();
     requests.clear();
+    firstRequests = log.requests();
     from = log.end();
     end = from;
     writeEnd();
@@ -156,9 +158,9 @@ final class HostTerms {
 
   /**
    * Writes the terms after the feeds' turn. Returns true if the program may append the requests
-   * from this slot on.
+   * from this slot on. Hosts get those before the files have them, so their room is set aside.
    */
-  boolean write(long nextSlot) {
+  boolean write(long nextSlot, boolean isOrdering) {
     boolean isAwaited = hosts.local().size() > lent.size();
     for (int i = 0; i < lent.size(); i++) {
       isAwaited |= lent.get(i).write();
@@ -168,7 +170,9 @@ final class HostTerms {
       from = end;
     }
     writeEnd();
-    boolean appends = packets.takesPlainRequestIn(nextSlot);
+    long endMax = isOrdering && packets.takesPlainRequestIn(nextSlot) ? log.reserve() : 0;
+    boolean appends = endMax > log.end();
+    memory.put(Word.LOG_END_MAX, endMax);
     memory.put(Word.CALLS_AT_DECISION, isAwaited || !appends);
     return appends;
   }
@@ -177,6 +181,11 @@ final class HostTerms {
     memory.put(Word.REQUESTS, log.requests());
     memory.put(Word.REQUESTS_END, log.requests() + half);
     memory.put(Word.LOG_END, log.end());
+  }
+
+  /** The requests that the log has got since the beginning, once for each local host. */
+  long dueRequests() {
+    return Math.max(0, log.requests() - firstRequests) * hosts.local().size();
   }
 
   /** True if the program has requests to send, which only a run can begin. */

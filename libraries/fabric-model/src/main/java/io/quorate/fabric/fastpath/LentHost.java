@@ -30,10 +30,13 @@ final class LentHost {
   private static final int LAST_REPLY = 64;
   private static final int CHANGES = 80;
   private static final int VERIFIED = 88;
-  private static final int ADDRESS = 96;
-  private static final int EPOCH = 100;
-  private static final int MAC = 104;
-  private static final int INDEX = 110;
+  private static final int WINDOW = 96;
+  private static final int HAS_LONG_REPLIES = 104;
+  private static final int LEFT = 112;
+  private static final int ADDRESS = 120;
+  private static final int EPOCH = 124;
+  private static final int MAC = 128;
+  private static final int INDEX = 134;
 
   private final HostSupervisor supervisor;
   private final PacketFeed feed;
@@ -71,6 +74,7 @@ final class LentHost {
   void begin() {
     loan.end();
     bytes.putLong(at + IS_FED, 0).putLong(at + IS_LENT, 0).putLong(at + INTERFACE, port);
+    bytes.putLong(at + LEFT, 0);
     bytes.putInt(at + ADDRESS, Integer.reverseBytes(feed.host.ipv4()));
     bytes.putShort(at + INDEX, SharedMemory.bigEndian(feed.seat.host));
     memory.putMac(at + MAC, feed.host.mac());
@@ -83,8 +87,9 @@ final class LentHost {
   }
 
   void settle() {
+    loan.keepUpTo(bytes.getLong(at + LEFT));
     if (loan.isOn() && !loan.takeBack(bytes.getLong(at + SENT))) {
-      supervisor.distrust(); // A full disk has cost the log a request that the host has got.
+      supervisor.distrust(); // The disk has refused a request although it had promised the room.
     }
   }
 
@@ -122,11 +127,14 @@ final class LentHost {
     }
     if (loan.isNew()) {
       bytes.putLong(at + HAS_IDS, loan.hasIds() ? 1 : 0);
+      bytes.putLong(at + HAS_LONG_REPLIES, loan.hasLongReplies() ? 1 : 0);
       bytes.putLong(at + SENT, feed.lastSent()).putLong(at + ANSWERED, loan.answered());
       bytes.putInt(at + EPOCH, Integer.reverseBytes(feed.voter().epoch()));
       writeLastReply(loan.lastFrame());
     }
-    bytes.putLong(at + UNTIL_NS, supervisor.freshUntilNs());
+    // A request travels in the buffer of whatever frame has started the run.
+    bytes.putLong(at + WINDOW, loan.window(Bytecode.FRAME_BYTES_MAX));
+    bytes.putLong(at + UNTIL_NS, program.clockAt(supervisor.freshUntilNs()));
     bytes.putLong(at + IS_FED, 1).putLong(at + IS_LENT, 1);
     loan.handOver();
     return false;

@@ -52,6 +52,9 @@ public interface LoadedProgram {
   /** Gives a run that is under way some time. */
   void awaitRun();
 
+  /** What the program's clock shows at this time of the process's clock. */
+  long clockAt(long processNs);
+
   /** Starts a run without a frame. */
   void kick();
 

@@ -41,6 +41,7 @@ final class SharedMemory {
     REQUESTS,
     REQUESTS_END,
     LOG_END,
+    LOG_END_MAX,
     HOST_COUNT,
     MAJORITY,
     COUNTS_FROM,
@@ -92,7 +93,7 @@ final class SharedMemory {
 
   static final int TEMPLATE_BYTES = 144;
   static final int PEER_BYTES = 16;
-  static final int HOST_BYTES = 2_160;
+  static final int HOST_BYTES = 2_184;
 
   private static final int TABLE_PLACES = Long.BYTES * Word.values().length;
   private static final int TEMPLATES = TABLE_PLACES + 2 * Long.BYTES * Table.values().length;
@@ -100,7 +101,7 @@ final class SharedMemory {
   static final int HOSTS = PEERS + PEER_BYTES * PEERS_MAX;
   private static final int PROGRAMS = HOSTS + HOST_BYTES * HOSTS_MAX;
   private static final int CRC_TABLE = PROGRAMS + TAGS;
-  private static final int TABLES = 32_312;
+  private static final int TABLES = 32_512;
 
   private static final int CASTAGNOLI = 0x82f63b78;
 

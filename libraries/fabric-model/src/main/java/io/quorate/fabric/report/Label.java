@@ -194,7 +194,7 @@ public enum Label {
   FAST_PATH(
       Part.LIVE,
       "fast path",
-      "How many requests [the kernel](../internals/fast-path.md) has ordered and answered, or why it has taken none."),
+      "How many requests [the kernel](../internals/fast-path.md) has ordered, answered and fed to the hosts, or why it has taken none."),
   CHANGES(Part.LIVE, "changes", "The membership changes that the faults asked for."),
   HOSTS(
       Part.LIVE,

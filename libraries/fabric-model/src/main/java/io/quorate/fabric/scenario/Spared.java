@@ -70,7 +70,7 @@ public enum Spared {
       "Your code decides what the service answers, and `--deterministic` is your choice. The habits of hosts, sockets and logs are drawn."),
 
   REPLIES_OUTSIDE_THE_PROTOCOL(
-      "`greeting`, `trailer` and `random` outside `kv`; `quiet` outside `kv` and `memcached`",
+      "`greeting`, `trailer`, `rare-trailer` and `random` outside `kv`; `quiet` outside `kv` and `memcached`",
       "The other protocols have no such datagrams. Their requests run only once, so a client would wait for ever for a missing reply, as with a single server."),
 
   CLOCKS_BEYOND_DRIFT(

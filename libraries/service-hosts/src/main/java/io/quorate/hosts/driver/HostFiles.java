@@ -33,6 +33,14 @@ public interface HostFiles {
    */
   boolean write(String name, long at, byte[] bytes);
 
+  /**
+   * Sets room aside, so that no write to the first {@code bytes} of an existing file lacks it. The
+   * file's size stays. A write that fails, or a cut, may free the room again.
+   *
+   * @return false if there is no room, or if the file system cannot promise any
+   */
+  boolean reserve(String name, long bytes);
+
   /** Reads up to {@code bytesMax} bytes; fewer only at the file's end. */
   byte[] read(String name, long from, int bytesMax);
 

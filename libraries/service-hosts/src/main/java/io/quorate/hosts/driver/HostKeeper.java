@@ -29,6 +29,7 @@ public interface HostKeeper {
    * @param isRemnant true if only some of the former server's processes have ended, so that this
    *     one may have its state
    * @param keptFile a file that the server has read and the one before it had written; else empty
+   * @param bufferBytes the size of the socket's receive buffer
    */
   record Look(
       long socket,
@@ -38,10 +39,15 @@ public interface HostKeeper {
       long probes,
       boolean isConnected,
       boolean isRemnant,
-      String keptFile) {
+      String keptFile,
+      int bufferBytes) {
+
+    /** Linux's {@code rmem_default}, which stands for a size that the kernel does not tell. */
+    public static final int DEFAULT_BUFFER_BYTES = 212_992;
 
     /** Of a host without a server. */
-    public static final Look NONE = new Look(0, false, 0, 0, 0, false, false, "");
+    public static final Look NONE =
+        new Look(0, false, 0, 0, 0, false, false, "", DEFAULT_BUFFER_BYTES);
   }
 
   /** Takes a look that is no older than this call. */

@@ -49,6 +49,11 @@ public final class MemoryFiles implements HostFiles {
   }
 
   @Override
+  public boolean reserve(String name, long bytes) {
+    return true;
+  }
+
+  @Override
   public byte[] read(String name, long from, int bytesMax) {
     File file = file(name);
     int start = (int) Math.min(from, file.size);

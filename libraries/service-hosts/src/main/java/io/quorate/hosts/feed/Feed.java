@@ -32,10 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class Feed {
 
-  /** Unread requests: so few that the default socket buffer of a stalled server holds them. */
+  /** The most requests that a server may have yet to read. */
   public static final int WINDOW = 64;
-
-  public static final int WINDOW_BYTES = 1 << 16;
 
   /** A host that lacks more requests is far behind. */
   public static final int BEHIND_MAX = 16 * WINDOW;

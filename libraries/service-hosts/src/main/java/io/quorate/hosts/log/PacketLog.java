@@ -28,6 +28,9 @@ public final class PacketLog {
 
   private static final int BLOCK_BYTES = 1 << 14;
 
+  /** So much room is set aside at a time. */
+  private static final int RESERVE_BYTES = 1 << 19;
+
   private final HostFiles files;
   private final NumberedFiles parts;
 
@@ -51,6 +54,12 @@ public final class PacketLog {
 
   /** The end of the log that the last file lacks, and whether the disk has refused it. */
   private final ByteArrayOutputStream gathered = new ByteArrayOutputStream();
+
+  /** The last file has room for the entries below this offset. */
+  private long reserved;
+
+  /** More room is asked for once the log has reached this offset. */
+  private long reserveAt;
 
   private boolean isFull;
   private long end;
@@ -104,6 +113,8 @@ public final class PacketLog {
     end = 0;
     gathered.reset();
     isFull = false;
+    reserved = 0;
+    reserveAt = 0;
     newest.clear();
     block = new byte[0];
     while (last == null && !starts.isEmpty()) {
@@ -307,7 +318,9 @@ public final class PacketLog {
   boolean append(LogEntry entry) {
     boolean begins = starts.isEmpty() || end - starts.last() >= fileBytes;
     String file = begins ? name(end) : lastFile;
-    if ((begins || isFull) && !flush()) {
+    // A write that exceeds the reserved room may fail, and must not take earlier entries with it.
+    boolean exceeds = end <= reserved && end + entry.length() > reserved;
+    if ((begins || isFull || exceeds) && !flush()) {
       return false;
     } else if (!begins) {
       gathered.writeBytes(entry.encode());
@@ -318,6 +331,7 @@ public final class PacketLog {
     if (begins) {
       lastFile = file;
       starts.add(end);
+      reserveAt = end;
       trim();
     }
     end += entry.length();
@@ -329,10 +343,27 @@ public final class PacketLog {
   /** Writes the gathered entries; false if the disk has no room, and then they wait. */
   boolean flush() {
     isFull = gathered.size() > 0 && !files.append(lastFile, gathered.toByteArray());
-    if (!isFull) {
+    if (isFull) {
+      reserved = 0;
+    } else {
       gathered.reset();
     }
     return !isFull;
+  }
+
+  /**
+   * Sets room aside behind the log's end, and returns the offset up to which entries will be
+   * written even if the disk fills up meanwhile. That room ends with the last file.
+   */
+  public long reserve() {
+    if (!starts.isEmpty() && end >= reserveAt) {
+      long fileEnd = starts.last() + fileBytes;
+      long wanted = Math.min(fileEnd, end + RESERVE_BYTES);
+      boolean hasRoom = files.reserve(lastFile, wanted - starts.last());
+      reserved = hasRoom ? wanted : reserved;
+      reserveAt = end + (hasRoom ? RESERVE_BYTES / 2 : BLOCK_BYTES);
+    }
+    return reserved;
   }
 
   /** True while entries wait for room on the disk. */

@@ -1,5 +1,6 @@
 package io.quorate.hosts.packetfeed;
 
+import static io.quorate.hosts.site.HostRegisters.Field.HAS_LONG_REPLIES;
 import static io.quorate.hosts.site.HostRegisters.Field.SENT;
 import static io.quorate.hosts.site.HostRegisters.Field.SENT_NUMBER;
 
@@ -43,6 +44,9 @@ public final class Loan {
 
   /** The matcher knows the requests up to this one. */
   private long matched;
+
+  /** The feed itself must send the requests up to this one. */
+  private long kept;
 
   private long offeredFrom = Long.MAX_VALUE;
   private long offeredEnd;
@@ -92,6 +96,7 @@ public final class Loan {
     long from = oldest == null ? feed.readAt() : oldest.request.offset();
     View view = feed.packets.views.latest();
     return from >= Math.max(offeredFrom, view.from())
+        && feed.lastSent() >= kept
         && offeredEnd == feed.log.end()
         && feed.log.requests() - Math.min(answered(), feed.read()) <= backlogMax
         && (oldest == null
@@ -105,6 +110,16 @@ public final class Loan {
   /** True if a request may be lost, so that no further one must follow it. */
   public boolean isOverdue() {
     return !open.isEmpty() && site.nowNs() - open.element().sentNs >= Feed.SUSPECT_NS;
+  }
+
+  /** The program has left the requests up to this one to the feed. */
+  public void keepUpTo(long number) {
+    kept = number;
+  }
+
+  /** How many requests may be open, if each has the memory of a frame of this length. */
+  public int window(int frameBytes) {
+    return unread.window(frameBytes);
   }
 
   /** The program may send from now on. */
@@ -155,6 +170,14 @@ public final class Loan {
     return open.isEmpty() ? Long.MAX_VALUE : open.element().request.offset();
   }
 
+  /** As {@link #openFrom}, but the latest reply counts as open while it may go on. */
+  long unsettledFrom() {
+    SentRequest last = answers.isEmpty() ? null : answers.getLast().sent;
+    return last != null && hasLongReplies() && site.nowNs() - last.activeNs < site.patienceNs
+        ? last.request.offset()
+        : openFrom();
+  }
+
   /** Also for the loan of a process that has died, to take what the program has done since. */
   public void begin() {
     unread.forEach(open::add);
@@ -178,6 +201,11 @@ public final class Loan {
 
   public boolean hasIds() {
     return matcher.hasIds();
+  }
+
+  /** True if a reply has had several datagrams, so that any may have. */
+  public boolean hasLongReplies() {
+    return feed.registers.get(HAS_LONG_REPLIES) != 0;
   }
 
   /** The number of the request before the oldest open one. */

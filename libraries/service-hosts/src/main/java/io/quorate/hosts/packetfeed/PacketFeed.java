@@ -218,7 +218,7 @@ public final class PacketFeed extends Feed {
 
   @Override
   public long settled() {
-    long read = Math.min(Math.min(readAt(), loan.openFrom()), retries.firstAt());
+    long read = Math.min(Math.min(readAt(), loan.unsettledFrom()), retries.firstAt());
     return Math.min(
         Math.min(read, held.heldFrom()), Math.min(matcher.openFrom(), proof.openFrom()));
   }

@@ -48,6 +48,9 @@ final class ReplyMatcher {
   /** The time that a server gets for its next datagram, or for a first that it may never send. */
   static final long LINGER_NS = 5 * Site.MS;
 
+  /** After so many replies of one datagram in a row, longer ones count as rare. */
+  private static final int SHORT_STREAK = 64;
+
   static final int RECENT_MAX = 256;
   private static final int OVERDUE_MAX = 1 << 14;
   private static final int OVERDUE_BYTES_MAX = 4 << 20;
@@ -87,6 +90,7 @@ final class ReplyMatcher {
   private int overdueBytes;
 
   private int streak;
+  private int shortStreak;
   private int silences;
 
   /** Until the very first reply has had the time to go on, nobody knows whether replies do. */
@@ -330,6 +334,7 @@ final class ReplyMatcher {
     boolean isUnsure =
         site.nowNs() < Math.max(sent.doubtfulNs, unknownUntilNs)
             || (!(isNamed && hasIds()) && isAnotherDue(client, sent));
+    shortStreak = sent.datagrams == 0 ? Math.min(shortStreak + 1, SHORT_STREAK) : 0;
     if (sent.datagrams == 0) {
       learnIds(isNamed);
       answered(sent);
@@ -343,10 +348,10 @@ final class ReplyMatcher {
     return sent;
   }
 
-  /** True if each request gets one datagram, which cannot be taken for another request's. */
+  /** True if nearly each request gets one datagram, which cannot be taken for another request's. */
   boolean isCalm() {
     return registers.get(REPLIES) != 0
-        && registers.get(HAS_LONG_REPLIES) == 0
+        && (registers.get(HAS_LONG_REPLIES) == 0 || shortStreak == SHORT_STREAK)
         && streak == 0
         && site.nowNs() >= Math.max(firstReplyEndNs, doubtEndNs)
         && !isAnyReplyDue();

@@ -51,7 +51,10 @@ final class UnreadRequests {
   /** Oldest first. */
   private final ArrayDeque<SentRequest> requests = new ArrayDeque<>();
 
+  /** What they cost the server's socket at most, and what that holds by the latest look. */
   private int bytes;
+
+  private int bytesMax = ReceiveBuffer.usableBytes(HostKeeper.Look.DEFAULT_BUFFER_BYTES);
 
   /** True if the server may read the requests that wait in any order, so that only one may wait. */
   private boolean isUnordered;
@@ -84,9 +87,23 @@ final class UnreadRequests {
   /** Takes the first look at a server that has read all that it was sent. */
   void begin(HostKeeper.Look look) {
     ignoreTrafficSoFar(look);
-    isUnordered |= look.isConnected();
+    takeSocket(look);
     probes.mayBeUnderWay();
     feed.progressNs = site.nowNs();
+  }
+
+  private void takeSocket(HostKeeper.Look look) {
+    isUnordered |= look.isConnected();
+    bytesMax = ReceiveBuffer.usableBytes(look.bufferBytes());
+  }
+
+  private int cost(Request request) {
+    return ReceiveBuffer.ofDatagram(request.payload().length, site.fabric.mtuBytes());
+  }
+
+  /** How many requests may be unread, if each has the memory of a frame of this length. */
+  int window(int frameBytes) {
+    return Math.min(Feed.WINDOW, bytesMax / ReceiveBuffer.ofFrame(frameBytes));
   }
 
   void ignoreTrafficSoFar(HostKeeper.Look look) {
@@ -116,7 +133,7 @@ final class UnreadRequests {
             && !isAwaited
             && !isUnordered
             && requests.size() < Feed.WINDOW
-            && bytes + next.payload().length <= Feed.WINDOW_BYTES);
+            && bytes + cost(next) <= bytesMax);
   }
 
   void add(SentRequest sent) {
@@ -125,7 +142,7 @@ final class UnreadRequests {
     isAwaited &= !isEmpty();
     requests.add(sent);
     isCounted = false;
-    bytes += sent.request.payload().length;
+    bytes += cost(sent.request);
     cautious = Math.max(0, cautious - 1);
     probes.begin();
   }
@@ -157,7 +174,7 @@ final class UnreadRequests {
   /** Drops the oldest requests, as far as they are known to be read. */
   void dropRead() {
     while (!isEmpty() && requests.element().isRead) {
-      bytes -= requests.remove().request.payload().length;
+      bytes -= cost(requests.remove().request);
       feed.progressNs = site.nowNs();
     }
     assert bytes >= 0 && (bytes == 0 || !isEmpty()) : "the window has lost count of its bytes";
@@ -180,7 +197,7 @@ final class UnreadRequests {
    * @param isAnyAnswered true if one of the unread requests has a reply
    */
   Fate looked(HostKeeper.Look look, Feed.Asked asked, boolean isAnyAnswered) {
-    isUnordered |= look.isConnected();
+    takeSocket(look);
     probes.passedBy(asked.read());
     long count = look.received() - registers.get(SURPLUS);
     long surplus = count - registers.get(SENT_NUMBER);

@@ -46,6 +46,8 @@ public final class StepFeed extends Feed {
    */
   public static final int REPLAY_WINDOW = 4 * WINDOW;
 
+  private static final int WINDOW_BYTES = 1 << 16;
+
   /** A step may take so long before its host is called silent; the edges do not wait for that. */
   private static final int SILENT_PATIENCES = 5;
 

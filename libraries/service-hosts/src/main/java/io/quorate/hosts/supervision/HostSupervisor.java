@@ -44,7 +44,7 @@ public final class HostSupervisor extends HostPart {
   private long namedHang;
 
   /** The latest look. */
-  private Look seen = new Look(-1, false, -1, 0, 0, false, false, "");
+  private Look seen = new Look(-1, false, -1, 0, 0, false, false, "", 0);
 
   public HostSupervisor(
       Feed feed, ReplayWarnings warnings, Shelf shelf, StartingFiles starting, Runnable wake) {

@@ -20,6 +20,7 @@ final class PacketLogTest {
   private final MemoryFiles files = new MemoryFiles();
   private final PacketLog log = open();
   private boolean isDiskFull;
+  private long reserved;
   private int appends;
 
   private PacketLog open() {
@@ -27,7 +28,15 @@ final class PacketLogTest {
         (_, method, arguments) -> {
           boolean isAppend = method.getName().equals("append");
           appends += isAppend ? 1 : 0;
-          return isAppend && isDiskFull ? false : method.invoke(files, arguments);
+          if (method.getName().equals("reserve")) {
+            reserved = isDiskFull ? reserved : (long) arguments[1];
+            return !isDiskFull;
+          }
+          boolean lacksRoom =
+              isAppend
+                  && isDiskFull
+                  && files.size((String) arguments[0]) + ((byte[]) arguments[1]).length > reserved;
+          return lacksRoom ? false : method.invoke(files, arguments);
         };
     Class<?>[] type = {HostFiles.class};
     HostFiles disk = (HostFiles) Proxy.newProxyInstance(type[0].getClassLoader(), type, counting);
@@ -56,6 +65,20 @@ final class PacketLogTest {
     assertThat(appends).as("the file's first entry, and the rest").isEqualTo(2);
     assertThat(log.writtenAt(9L * ENTRY_BYTES)).isNotNull();
     assertThat(open().end()).isEqualTo(log.end());
+  }
+
+  @Test
+  void entriesInReservedRoomAreWrittenAlthoughLaterOnesAreRefused() {
+    append(0, 1);
+    int fitting = (int) (log.reserve() / ENTRY_BYTES);
+    isDiskFull = true;
+    append(1, fitting + 3);
+
+    assertThat(log.flush()).isFalse();
+
+    assertThat(fitting).isGreaterThan(1_000);
+    assertThat(open().end()).isEqualTo((long) fitting * ENTRY_BYTES);
+    assertThat(log.reserve()).isZero();
   }
 
   @Test

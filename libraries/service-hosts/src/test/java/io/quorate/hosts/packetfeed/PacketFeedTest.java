@@ -58,7 +58,8 @@ final class PacketFeedTest {
   }
 
   private static HostKeeper.Look look(long received, long sent) {
-    return new HostKeeper.Look(1, false, received, sent, 0, false, false, "");
+    return new HostKeeper.Look(
+        1, false, received, sent, 0, false, false, "", HostKeeper.Look.DEFAULT_BUFFER_BYTES);
   }
 
   private Feed.Asked asked() {
@@ -195,7 +196,7 @@ final class PacketFeedTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100, 0, 64", "10, 20000, 4"})
+  @CsvSource({"100, 0, 64", "10, 20000, 3"})
   void theUnreadRequestsFitTheServersSocket(int requests, int bytes, int sent) {
     IntStream.range(1, requests).forEach(port -> member.logs(port, "x".repeat(bytes)));
 

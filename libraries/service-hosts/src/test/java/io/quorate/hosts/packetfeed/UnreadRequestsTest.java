@@ -33,7 +33,17 @@ final class UnreadRequestsTest {
   }
 
   private UnreadRequests.Fate look(long received, boolean hasQueue, long answered) {
-    HostKeeper.Look look = new HostKeeper.Look(1, hasQueue, received, 0, probes, false, false, "");
+    HostKeeper.Look look =
+        new HostKeeper.Look(
+            1,
+            hasQueue,
+            received,
+            0,
+            probes,
+            false,
+            false,
+            "",
+            HostKeeper.Look.DEFAULT_BUFFER_BYTES);
     return unread.looked(look, new Feed.Asked(member.nowNs(), answered, 0), isAnyAnswered);
   }
 

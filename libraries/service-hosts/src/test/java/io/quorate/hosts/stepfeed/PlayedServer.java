@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** The feed of host 0 in deterministic mode, whose server the test plays. Step 1 is a tick. */
 final class PlayedServer {
 
-  static final HostKeeper.Look HAS_QUEUE = new HostKeeper.Look(1, true, 0, 0, 0, false, false, "");
+  static final HostKeeper.Look HAS_QUEUE =
+      new HostKeeper.Look(1, true, 0, 0, 0, false, false, "", HostKeeper.Look.DEFAULT_BUFFER_BYTES);
 
   final Bench member;
   final StepFeed feed;
