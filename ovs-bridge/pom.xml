@@ -95,6 +95,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>io/quorate/ovs/BpfSupport*</include>
                 <include>io/quorate/ovs/Live*</include>
                 <include>io/quorate/ovs/KeptLogs*</include>
                 <include>io/quorate/ovs/run/Test*</include>
