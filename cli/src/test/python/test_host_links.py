@@ -2,6 +2,7 @@
 
 import os
 import sys
+import time
 import unittest
 
 from mininet.link import TCLink
@@ -21,6 +22,22 @@ while True:
     time.sleep(0.0005)
     for port in sys.argv[2:]:
         wire.sendto(bytes([2] * 12) + b"\\x88\\xb6" + bytes(200), (port, 0))
+"""
+
+NUMBER_SENDER = """
+import socket, time
+wire = socket.socket(socket.AF_PACKET, socket.SOCK_RAW)
+while True:
+    time.sleep(0.05)
+    wire.sendto(bytes([255] * 6 + [2] * 6) + b"\\x88\\xb6" + b"%-50d" % time.monotonic_ns(), ("s2-eth1", 0))
+"""
+
+NUMBER_READER = """
+import socket
+wire = socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(0x88B6))
+print("listening", flush=True)
+while True:
+    print(int(wire.recv(99)), flush=True)
 """
 
 SAME_ORDER = r"hosts +3 received \d+ packets, all the same in the same order"
@@ -43,10 +60,17 @@ class Order(Network):
         self.assertRegex(said, SAME_ORDER)
 
     def test_the_end_of_a_delay(self) -> None:
-        self.network(LinearTopo(4))
-        delays = [f"at: {n}s, for: 500ms, delay: {{link: h2-s2, extra: 200ms}}" for n in (1, 2, 3)]
-        said = self.verdict("--election-timeout 5s --workload kv:clients=16,timeout=10s " + self.faults(*delays), "5s")
-        self.assertRegex(said, SAME_ORDER)
+        net = self.network(LinearTopo(3))
+        receiver = self.start([sys.executable, "-c", NUMBER_READER], net["h2"].popen)
+        self.read_until(receiver, "listening\n")
+        attach = self.attach(*self.faults("at: 0s, for: 5s, delay: {link: h2-s2, extra: 1s}").split())
+        self.start([sys.executable, "-c", NUMBER_SENDER])
+        self.read_until(attach, "+1s ends")
+        ended_ns = time.monotonic_ns()
+        stamps = [0]
+        while stamps[-1] < ended_ns + 2_000_000_000:
+            stamps.append(int(receiver.stdout.readline()))
+        self.assertTrue(stamps == sorted(stamps), "a frame has overtaken those in the relay")
 
     def test_what_reorders_is_refused(self) -> None:
         self.shaped()
