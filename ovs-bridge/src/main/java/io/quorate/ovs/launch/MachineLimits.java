@@ -50,7 +50,7 @@ public record MachineLimits(Fabric fabric, Part part, HostOptions hosts) {
     if (logBytes < hosts.logBytes()) {
       logger.accept(
           "each packet log holds %s, because %s has no room for more; QUORATE_RUN names another folder"
-              .formatted(SizeUnits.format(logBytes), existing(runDirectory)));
+              .formatted(SizeUnits.format(logBytes), place(runDirectory)));
     }
   }
 
@@ -83,11 +83,23 @@ public record MachineLimits(Fabric fabric, Part part, HostOptions hosts) {
   }
 
   private FileLimits inMemory(Path runDirectory) {
-    Path place = existing(runDirectory);
-    MemoryShares memory = memory();
-    Room room = isInMemory(place) ? room(place).within(memory.filesBytes()) : room(place);
     return FileLimits.inMemory(
-        logs(), room, hosts.logBytes(), memory.heapBytes(1, 0), place.toString());
+        logs(),
+        backedRoom(runDirectory),
+        hosts.logBytes(),
+        memory().heapBytes(1, 0),
+        place(runDirectory));
+  }
+
+  private Room backedRoom(Path runDirectory) {
+    Path place = existing(runDirectory);
+    return isInMemory(place) ? room(place).within(memory().filesBytes()) : room(place);
+  }
+
+  /** Names what limits the room. */
+  private String place(Path runDirectory) {
+    return (backedRoom(runDirectory).unbackedBytes() > 0 ? "the memory for " : "")
+        + existing(runDirectory);
   }
 
   private Logs logs() {

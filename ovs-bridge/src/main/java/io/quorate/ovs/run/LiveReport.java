@@ -238,6 +238,9 @@ public final class LiveReport {
 
   private static Line replay(ReplayedRun replayed) {
     List<ReplayReport> logs = replayed.instances();
+    if (logs.isEmpty()) {
+      return Line.of(Label.REPLAY, "there is no recording");
+    }
     return Line.format(
         Label.REPLAY,
         "%s, %s, %s, %s",
