@@ -29,6 +29,10 @@ class Crowd:
         self.sent = self.answered = 0
         self.reply = b""
 
+    def close(self) -> None:
+        for each in self.sockets:
+            each.close()
+
     def send(self, requests: int, request: Callable[[int], bytes]) -> int:
         """Sends so many requests, made from their numbers. Returns how many were answered."""
         idle, before, last = list(self.sockets), self.answered, self.sent + requests

@@ -1,6 +1,7 @@
 """Reads long values from the plain `live up` of the memcached recipe. benchmarks/memcached-footprint says how."""
 
 import os
+import subprocess
 import sys
 import time
 
@@ -30,7 +31,7 @@ def processor_seconds() -> float:
 
 def folder_mb() -> int:
     # Files vanish meanwhile, so the status of du does not count.
-    return int(os.popen("du -s --block-size=MB /var/lib/quorate 2>/dev/null").read().partition("MB")[0])
+    return int(subprocess.getoutput("du -s --block-size=MB /var/lib/quorate 2>/dev/null").partition("MB")[0])
 
 
 def measure(minutes: float = 0, requests: int = 0, cores: float = float("inf")) -> None:
@@ -58,6 +59,7 @@ def measure(minutes: float = 0, requests: int = 0, cores: float = float("inf")) 
             row = (f"{seconds / 60:.1f}", crowd.answered, crowd.sent - crowd.answered, highest, folder_mb())
             print("|", " | ".join(map(str, row)), f"| {share:.2f} |", flush=True)
             highest, minute = 0, int(seconds // 60)
+    crowd.close()
     status = live("status")
     print(status)
     assert first <= servers(), "a server was restarted"

@@ -59,7 +59,7 @@ class Limits(unittest.TestCase):
     def serve(self, requests: int) -> None:
         """So many long requests are answered, and the file system never gets full."""
         crowd = Crowd("small", 7000, 24)
-        self.addCleanup(lambda: [each.close() for each in crowd.sockets])
+        self.addCleanup(crowd.close)
         while crowd.answered < requests:
             self.assertGreater(crowd.send(240, long_put), 0, f"after {crowd.answered} answers")
             self.assertGreater(free_mib(), 0, f"after {crowd.answered} answers")
