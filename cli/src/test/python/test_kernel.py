@@ -14,8 +14,13 @@ KEA = "examples/servers/dhcp/fabric.yaml --server examples/servers/dhcp/serve"
 
 class Guest(Typing):
     def show(self, line, code=0):
-        printed = self.type(line, code=code)
-        print(f"$ {line.strip()}\n{printed}", flush=True)
+        """Prints a command's output as it comes, since the guest takes minutes."""
+        print("$", line.strip(), flush=True)
+        process, printed = self.start(bash(line)), ""
+        for each in process.stdout:
+            print(each, end="", flush=True)
+            printed += each
+        self.assertEqual(process.wait(), code, printed)
         return printed
 
     def mininet(self, line):
