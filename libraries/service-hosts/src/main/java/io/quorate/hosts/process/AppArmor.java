@@ -51,9 +51,15 @@ public record AppArmor(Path profiles, String searchPath) {
 
   private record Profile(String name, String attachment) {
 
+    /**
+     * Many parsers give the kernel only the compiled attachment. By convention, the name is then
+     * the program's name or its path.
+     */
     boolean confines(Path program) {
+      String byName = name.startsWith("/") ? name : "**/" + name;
+      String glob = attachment.equals("<unknown>") ? byName : attachment;
       try {
-        return FileSystems.getDefault().getPathMatcher("glob:" + attachment).matches(program);
+        return FileSystems.getDefault().getPathMatcher("glob:" + glob).matches(program);
       } catch (PatternSyntaxException nestedBraces) {
         return program.endsWith(name);
       }

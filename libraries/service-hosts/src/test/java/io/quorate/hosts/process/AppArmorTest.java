@@ -51,6 +51,18 @@ final class AppArmorTest {
   }
 
   @Test
+  void aProfileWhoseAttachmentIsUnknownGoesByItsName() throws IOException {
+    profile("kea-dhcp4", "<unknown>", "enforce");
+    profile("cached", "<unknown>", "enforce");
+    profile("named", "<unknown>", "enforce");
+    Files.writeString(root.resolve("profiles/named.1/name"), root + "/{,s}bin/named");
+
+    assertThat(appArmor().knownServers())
+        .extracting(AppArmor.Confined::program)
+        .containsExactly(root.resolve("sbin/kea-dhcp4"), root.resolve("sbin/named"));
+  }
+
+  @Test
   void aProgramIsFoundBehindAWrapperAScriptAndALink() throws IOException {
     Files.createSymbolicLink(root.resolve("sbin/dhcp"), root.resolve("sbin/kea-dhcp4"));
     Path script = program("serve", "#!/bin/sh\nset -- dhcp -c kea.conf\nexec \"$@\"\n");
