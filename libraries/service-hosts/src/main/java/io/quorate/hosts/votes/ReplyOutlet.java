@@ -60,8 +60,8 @@ final class ReplyOutlet {
       if (each.openedNs < sinceNs || (each == poll && unsureNs < sinceNs)) {
         break;
       } else if (each.socket == poll.socket) {
-        boolean mayBeMisplaced = !poll.isSure(option.hosts) || each.request > poll.request;
         for (int host : option.hosts.stream().toArray()) {
+          boolean mayBeMisplaced = poll.unsure.get(host) || each.request > poll.request;
           earlier.computeIfAbsent(host, _ -> each.passedWithout(host, option, mayBeMisplaced));
         }
       }

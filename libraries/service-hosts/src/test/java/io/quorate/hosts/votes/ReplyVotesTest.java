@@ -370,6 +370,22 @@ final class ReplyVotesTest {
     assertThat(edge.replies).containsExactly("ok", "ok");
   }
 
+  /** Each host has sent two datagrams, but they differ on the requests that these answer. */
+  @Test
+  void oneSureHostDoesNotMakeAnothersCopyANewReply() {
+    vote("ok", 0, 1);
+    request = 2;
+    isUnsure = true;
+    vote("ok", 0, 2);
+
+    request = 3;
+    vote("ok", 2);
+    isUnsure = false;
+    vote("ok", 1);
+
+    assertThat(edge.replies).containsExactly("ok", "ok");
+  }
+
   @Test
   void aLateVoteAnswersAForgottenRequestOnlyIfItsClientHasHadNoReply() {
     vote("unanswered", 0);
