@@ -49,6 +49,11 @@ final class GroupObservers {
       this.opens = later;
     }
 
+    /** The recordings of the node's earlier starts may have been deleted for lack of room. */
+    void started(int incarnation) {
+      opens |= incarnation > 1;
+    }
+
     void delivered(Effect.Deliver delivery) {
       begin(delivery.slot());
       if (delivery.slot() >= undelivered) {

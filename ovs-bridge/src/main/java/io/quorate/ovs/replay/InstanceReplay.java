@@ -176,7 +176,7 @@ final class InstanceReplay implements AutoCloseable {
       throw new IllegalStateException("the log has a second start record");
     }
     disk.startWith(started);
-
+    life.started(started.incarnation());
     machine =
         new InstanceMachine(
             position,
