@@ -55,6 +55,21 @@ final class LastServerTest {
   }
 
   @Test
+  void aHostThatLagsIsNoCopyOfTheLaterWrites() {
+    rack.started();
+    add(10);
+    rack.stall("h1");
+    add(40);
+
+    suspect("S2", "S3");
+
+    rack.runUntil(() -> {
+      assertThat(HOSTS).anyMatch(each -> rack.server(each).handled.size() == 50);
+      return restarted() == 2;
+    });
+  }
+
+  @Test
   void aLoneSuspectIsReplacedAtOnce() {
     rack.started();
     add(50);

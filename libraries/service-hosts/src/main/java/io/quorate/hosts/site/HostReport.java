@@ -27,9 +27,9 @@ public record HostReport(
     return isFed && isSound && voter.isOriginal();
   }
 
-  /** True if the server has finished its replay, if it had one. */
-  public boolean hasCaughtUp() {
-    return isFed && settled >= done;
+  /** True if the server has finished any replay, and has run the entries below this offset. */
+  public boolean hasCaughtUp(long offset) {
+    return isFed && isSound && settled >= Math.max(done, offset);
   }
 
   /** False while the host has yet to run or replay the entry at this offset. */

@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 /**
  * Keeps the switches from ending all servers on a suspicion that they share. A suspected server may
  * still have the only copy of the data, since a replay may fail. So it is ended only if another
- * host has caught up, or if a host with a higher index keeps a suspected server too. The one with
- * the highest index therefore runs until another host is back.
+ * host has all its data, or if a host with a higher index keeps a suspected server too. The one
+ * with the highest index therefore runs until another host is back.
  *
  * <p>An answer is good for one reply timeout from its question. A host relies on another's
  * suspected server only once that time has passed since it left service, so no two hosts rely on
@@ -75,7 +75,8 @@ public final class LastServer extends HostPart {
         report.isSuspected()
             && report.voter().host() > feed.seat.host
             && askedNs >= life.phaseNs() + site.patienceNs;
-    if (isAnswer && (report.hasCaughtUp() || stays) && mayGo()) {
+    boolean hasAllData = report.hasCaughtUp(Math.min(feed.readAt(), feed.log.end()));
+    if (isAnswer && (hasAllData || stays) && mayGo()) {
       life.giveUpServer();
     }
   }
