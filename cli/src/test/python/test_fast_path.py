@@ -119,6 +119,14 @@ class FastPath(unittest.TestCase):
         self.await_feeding(crowd)
         self.assertEqual(servers(), first)
 
+    def test_the_kernel_feeds_a_constant_id_again_after_a_long_reply(self) -> None:
+        crowd = self.up(1)
+        crowd.send(1, lambda _: request(0, datagrams=2))
+        crowd.sockets[0].recv(100)
+        before = fed()
+
+        until(lambda: crowd.send(500, lambda _: request(0)) and fed() > before + 1_000)
+
     def test_the_kernel_feeds_with_a_clock_that_is_behind(self) -> None:
         crowd = self.up(1, before=("unshare", "--time", "--monotonic=-60", "--fork"))
 

@@ -16,6 +16,7 @@ final class FastPathStressIT extends BesideMininet {
         "a_small_socket_holds_its_requests",
         "requests_wait_for_a_full_disk",
         "the_kernel_feeds_again_after_a_long_reply",
+        "the_kernel_feeds_a_constant_id_again_after_a_long_reply",
         "the_kernel_feeds_with_a_clock_that_is_behind"
       })
   void theFastPathDoesNoWorseThanTheProcess(String name) throws IOException, InterruptedException {

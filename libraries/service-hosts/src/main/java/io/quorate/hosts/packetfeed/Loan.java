@@ -1,6 +1,5 @@
 package io.quorate.hosts.packetfeed;
 
-import static io.quorate.hosts.site.HostRegisters.Field.HAS_LONG_REPLIES;
 import static io.quorate.hosts.site.HostRegisters.Field.SENT;
 import static io.quorate.hosts.site.HostRegisters.Field.SENT_NUMBER;
 
@@ -203,9 +202,9 @@ public final class Loan {
     return matcher.hasIds();
   }
 
-  /** True if a reply has had several datagrams, so that any may have. */
+  /** True if a reply has had several datagrams lately, so that any may have. */
   public boolean hasLongReplies() {
-    return feed.registers.get(HAS_LONG_REPLIES) != 0;
+    return matcher.expectsLongReplies();
   }
 
   /** The number of the request before the oldest open one. */

@@ -49,7 +49,12 @@ final class ReplyMatcher {
   static final long LINGER_NS = 5 * Site.MS;
 
   /** After so many replies of one datagram in a row, longer ones count as rare. */
-  private static final int SHORT_STREAK = 64;
+  private static final int RARE_AFTER = 64;
+
+  /** After so many, none is expected any more. Each that comes all the same raises the number. */
+  private static final int GONE_AFTER = 1 << 10;
+
+  private static final int GONE_GROWTH = 16;
 
   static final int RECENT_MAX = 256;
   private static final int OVERDUE_MAX = 1 << 14;
@@ -90,7 +95,8 @@ final class ReplyMatcher {
   private int overdueBytes;
 
   private int streak;
-  private int shortStreak;
+  private long shortStreak;
+  private long goneAfter = GONE_AFTER;
   private int silences;
 
   /** Until the very first reply has had the time to go on, nobody knows whether replies do. */
@@ -111,6 +117,12 @@ final class ReplyMatcher {
   /** True while the server's replies repeat the ids of their requests. */
   boolean hasIds() {
     return registers.get(REPLIES) == WITH_IDS;
+  }
+
+  /** True if a reply has had several datagrams lately, or in the log that is being replayed. */
+  boolean expectsLongReplies() {
+    return registers.get(HAS_LONG_REPLIES) != 0
+        && (shortStreak < goneAfter || registers.isReplaying());
   }
 
   private Key key(long socket, byte[] payload) {
@@ -146,7 +158,7 @@ final class ReplyMatcher {
   }
 
   private boolean isOpenIn(long series, SentRequest sent) {
-    return sent.series == series && isDue(sent) && registers.get(HAS_LONG_REPLIES) == 0;
+    return sent.series == series && isDue(sent) && !expectsLongReplies();
   }
 
   /** The number of the first request in the series that this one continues or begins. */
@@ -179,7 +191,7 @@ final class ReplyMatcher {
       return Long.MAX_VALUE;
     }
     if (sent.datagrams > 0) {
-      boolean mayGoOn = registers.get(HAS_LONG_REPLIES) != 0 && !sent.isComplete;
+      boolean mayGoOn = expectsLongReplies() && !sent.isComplete;
       return mayGoOn ? sent.activeNs + LINGER_NS : firstReplyEndNs;
     }
     // A server that seldom leaves a request unanswered is more likely to be slow. The wait must
@@ -290,7 +302,7 @@ final class ReplyMatcher {
 
   /** The offset of the first request whose reply may still begin or go on, or the longest. */
   long openFrom() {
-    boolean mayGoOn = registers.get(HAS_LONG_REPLIES) != 0;
+    boolean mayGoOn = expectsLongReplies();
     return remembered()
         .filter(each -> isDue(each) || (mayGoOn && site.nowNs() - each.activeNs < site.patienceNs))
         .mapToLong(each -> each.request.offset())
@@ -334,7 +346,10 @@ final class ReplyMatcher {
     boolean isUnsure =
         site.nowNs() < Math.max(sent.doubtfulNs, unknownUntilNs)
             || (!(isNamed && hasIds()) && isAnotherDue(client, sent));
-    shortStreak = sent.datagrams == 0 ? Math.min(shortStreak + 1, SHORT_STREAK) : 0;
+    if (sent.datagrams > 0 && registers.get(HAS_LONG_REPLIES) != 0 && shortStreak >= goneAfter) {
+      goneAfter *= GONE_GROWTH;
+    }
+    shortStreak = sent.datagrams == 0 ? shortStreak + 1 : 0;
     if (sent.datagrams == 0) {
       learnIds(isNamed);
       answered(sent);
@@ -351,7 +366,7 @@ final class ReplyMatcher {
   /** True if nearly each request gets one datagram, which cannot be taken for another request's. */
   boolean isCalm() {
     return registers.get(REPLIES) != 0
-        && (registers.get(HAS_LONG_REPLIES) == 0 || shortStreak == SHORT_STREAK)
+        && (!expectsLongReplies() || shortStreak >= RARE_AFTER)
         && streak == 0
         && site.nowNs() >= Math.max(firstReplyEndNs, doubtEndNs)
         && !isAnyReplyDue();
@@ -369,7 +384,7 @@ final class ReplyMatcher {
   /** Only a datagram that lacks its id although the others had theirs finds several open. */
   private SentRequest oldestOpen(Client client) {
     SentRequest begun = client.lastAnswered;
-    boolean mayGoOn = hasIds() && registers.get(HAS_LONG_REPLIES) != 0;
+    boolean mayGoOn = hasIds() && expectsLongReplies();
     if (mayGoOn && begun != null && closesNs(begun) > site.nowNs()) {
       return begun;
     }
