@@ -250,7 +250,8 @@ final class ServedClients {
   /**
    * True if requests come faster than slow inspections of the hosts can confirm them. After a
    * silent or late request, a reply no longer shows that its request was read. A host then gets at
-   * most one window of requests for each inspection, and every host lags by more than that window.
+   * most one window of requests for each inspection, and too few hosts lag by less than that
+   * window.
    */
   private boolean areLooksTooSlow() {
     Set<ServerHabit> habits = context.habits();
@@ -258,8 +259,11 @@ final class ServedClients {
         && !habits.contains(ServerHabit.DETERMINISTIC)
         && (habits.contains(ServerHabit.QUIET) || habits.contains(ServerHabit.LATE))
         && service.members().stream()
-            .flatMap(member -> member.hosts().stream())
-            .allMatch(host -> host.behind() > Feed.WINDOW);
+                .filter(SimulatedInstance::isRunning)
+                .flatMap(member -> member.hosts().stream())
+                .filter(host -> host.behind() <= Feed.WINDOW)
+                .count()
+            < service.hosts.needed();
   }
 
   private boolean suffice(List<Host> hosts) {
