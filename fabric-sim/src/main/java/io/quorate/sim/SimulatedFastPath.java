@@ -50,8 +50,8 @@ final class SimulatedFastPath implements LoadedProgram, InterpretedProgram.Kerne
   /** Above a round trip between neighbours, so that votes come back meanwhile. */
   private static final long DELAY_NS_MAX = 400_000;
 
-  /** Each frame has passed the switch's cache, for which the kernel has made room before it. */
-  private static final int XDP_HEADROOM_BYTES = 256;
+  /** The room that the kernel adds to a frame: 256 bytes for the cache, and more as it grows. */
+  private static final int PADDING_BYTES = 384;
 
   /** As if the process ran in a time namespace. */
   private static final long CLOCK_AHEAD_NS = 60_000_000_000L;
@@ -212,7 +212,7 @@ final class SimulatedFastPath implements LoadedProgram, InterpretedProgram.Kerne
       return instance.writeTo(
           hosts.get(interfaceIndex - SWITCH_INTERFACE - 1),
           frame,
-          SocketBuffer.allocatedBytes(XDP_HEADROOM_BYTES + longestBytes));
+          SocketBuffer.allocatedBytes(PADDING_BYTES + longestBytes));
     }
     if (entry.next() > reported && EtherType.of(Ethernet.type(frame)) != null) {
       reported = entry.next();

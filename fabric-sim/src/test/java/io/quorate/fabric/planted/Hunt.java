@@ -53,6 +53,9 @@ final class Hunt {
   /** Ends the name of a fabric whose only fault is a full disk, for which no server may end. */
   static final String FULL_DISK = "-full-disk";
 
+  /** Ends the name of a fabric on which a server with a small socket and long replies pauses. */
+  static final String STALLED = "-stalled";
+
   /** Each fabric has a range of seeds of its own, since a seed turns the same knobs on all. */
   private static final int RANGE = 1_024;
 

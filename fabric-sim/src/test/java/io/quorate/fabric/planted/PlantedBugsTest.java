@@ -168,6 +168,9 @@ final class PlantedBugsTest {
     if (bug.name().equals("program-outruns-the-disk")) {
       return Hunt.FAST + Hunt.FULL_DISK;
     }
+    if (bug.name().equals("program-fills-the-socket")) {
+      return Hunt.FAST + Hunt.STALLED;
+    }
     if (FastPathBugs.ALL.contains(bug)) {
       return Hunt.FAST;
     }

@@ -60,6 +60,7 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
                     Hunt.UNSURE,
                     Hunt.RESTARTS,
                     Hunt.FULL_DISK,
+                    Hunt.STALLED,
                     Hunt.REFUSING),
                 ""));
     Workload workload = name.endsWith(Hunt.REDIS) ? Workload.parse("redis") : Workload.DEFAULT;
@@ -90,6 +91,15 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
           Disturbances.addTo(
               DrawnServers.with(EnumSet.of(ServerHabit.FULL_DISK), FaultSchedule.NONE));
       return seed -> new Scenario(fabric, workload, full, seed, STRAY_NS, Protocol.KEY_VALUE);
+    }
+    if (name.endsWith(Hunt.STALLED)) {
+      TimedFault pause = new TimedFault(STRAY_NS / 2, STRAY_NS / 25, new Fault.HostPause("h2"));
+      FaultSchedule faults =
+          Disturbances.addTo(
+              DrawnServers.with(
+                  EnumSet.of(ServerHabit.SMALL_SOCKET), new FaultSchedule(List.of(pause))));
+      Workload busy = Workload.parse("memcached:clients=12,think=0,appends=0,bytes=1250");
+      return seed -> new Scenario(fabric, busy, faults, seed, STRAY_NS, Protocol.MEMCACHED);
     }
     if (name.endsWith(Hunt.QUIET)) {
       List<TimedFault> losses =

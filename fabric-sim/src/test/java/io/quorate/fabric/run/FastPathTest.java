@@ -154,7 +154,7 @@ final class FastPathTest {
     RunResult run =
         scenario("wan-three-fast")
             .seed(SEED)
-            .speaking("memcached:clients=12,think=0,bytes=1250")
+            .speaking("memcached:clients=12,think=0,appends=0,bytes=1250")
             .lasting("0.15s")
             .at("0s", "servers: " + habit)
             .at("80ms", "pause: h2", "for: 8ms")
