@@ -12,7 +12,9 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +37,7 @@ final class DrawnServersTest {
   }
 
   @Test
-  void everyHabitIsDrawnAndAboutHalfOfTheRunsHaveNone() {
+  void everyHabitIsDrawnAndAboutHalfOfTheRunsHavePlainServers() {
     List<FaultSchedule> drawn = drawn(WAN_THREE);
     FabricScenarios campaign =
         new FabricScenarios(WAN_THREE, Workload.DEFAULT, 1_000_000_000, Protocol.KEY_VALUE);
@@ -50,7 +52,10 @@ final class DrawnServersTest {
                 campaign.refusing(seeds.nextLong()).faults()))
         .flatMap(ServerHabit::in)
         .containsOnly(ServerHabit.values());
-    assertThat(drawn).filteredOn(FaultSchedule.NONE::equals).hasSizeBetween(70, 120);
+    Set<ServerHabit> ofMachine = EnumSet.of(ServerHabit.FULL_DISK, ServerHabit.SMALL_SOCKET);
+    assertThat(drawn)
+        .filteredOn(each -> ofMachine.containsAll(ServerHabit.in(each)))
+        .hasSizeBetween(70, 120);
   }
 
   @Test

@@ -376,7 +376,7 @@ class RepliesTest {
     rack.server("h1").send(7_000, 4_000, "01=1");
     rack.run(1);
     assertThat(rack.status("h1").packets()).isEqualTo(1);
-    rack.run(1_000);
+    rack.run(4_000); // The server stays until the other hosts' replies can no longer come.
 
     assertThat(rack.server("h1").handled).containsExactly("01add", "01add");
   }
