@@ -1,6 +1,5 @@
 """The fast path on a machine that is short of something. FastPathStressIT runs each test on a machine of its own."""
 
-import json
 import os
 import re
 import unittest
@@ -29,7 +28,7 @@ for size in sys.argv[1:]:
 server.bind(("", 7000))
 for count in itertools.count(1):
     request, client = server.recvfrom(2000)
-    reply_bytes, datagrams, pause_ms = map(int, request[2:].split())
+    reply_bytes, datagrams, pause_ms = map(int, request[2:].split(b","))
     if pause_ms:
         time.sleep(pause_ms / 1000)
     for _ in range(datagrams):
@@ -38,7 +37,7 @@ for count in itertools.count(1):
 
 
 def request(number: int, reply_bytes: int = 20, datagrams: int = 1, pause_ms: int = 0) -> bytes:
-    return (0x8000 + number % 0x8000).to_bytes(2, "big") + b"%d %d %d" % (reply_bytes, datagrams, pause_ms)
+    return (0x8000 + number % 0x8000).to_bytes(2, "big") + b"%d,%d,%d" % (reply_bytes, datagrams, pause_ms)
 
 
 def in_hosts(*words: str) -> list[str]:
@@ -54,8 +53,9 @@ def overflows() -> list[str]:
 
 
 def fed() -> int:
-    """How many requests the kernel has given to hosts."""
-    return sum(map(int, re.findall(r'"fed": (\d+)', json.dumps(json.loads(live("status", "--json"))))))
+    """How many requests the kernel has given to hosts, at least."""
+    line = re.search(r"of ([\d,]+) requests.* it fed (\d+)%", live("status"))
+    return len(HOSTS) * int(line[1].replace(",", "")) * int(line[2]) // 100 if line else 0
 
 
 class FastPath(unittest.TestCase):
