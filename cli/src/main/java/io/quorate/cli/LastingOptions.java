@@ -10,6 +10,7 @@ import io.quorate.ovs.switchprocess.LaunchOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -108,9 +109,26 @@ final class LastingOptions {
     return new OwnFiles(isDataInFiles || isDeclared, flushing, ending);
   }
 
-  /** The changes that the servers would miss if they replayed the log in this folder. */
-  ChangedFiles changes(Path folder) {
-    return keepsFormerVersions ? ChangedFiles.NONE : ChangedFiles.in(folder);
+  /**
+   * The changes that the servers must not miss if they replay the log in this folder. Servers that
+   * cannot restart from files go on with the former versions of what the user has not named.
+   */
+  ChangedFiles changes(Path folder, LaunchOptions launch, Consumer<String> warnings) {
+    String server = launch.server();
+    if (server == null || keepsFormerVersions) {
+      return ChangedFiles.NONE;
+    }
+    ChangedFiles all = ChangedFiles.in(folder);
+    if (all.isEmpty() || launch.hosts().ownFiles().holdData()) {
+      return all;
+    }
+    ChangedFiles named = all.namedBy(new FirstEnvironment(folder).follow(server));
+    if (named.isEmpty()) {
+      warnings.accept(
+          "changed: %s; the servers keep the former versions, because their data comes back only by a replay"
+              .formatted(all.names()));
+    }
+    return named;
   }
 
   /** Throws if the replay of the log in this folder would ignore a change of the environment. */

@@ -4,15 +4,15 @@ import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.machines.Part;
 import io.quorate.operations.server.FirstEnvironment;
+import io.quorate.operations.server.Recipe;
+import io.quorate.operations.server.ServerCommand;
 import io.quorate.ovs.edge.ListenAddress;
 import io.quorate.ovs.edge.ListeningSwitch;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.Objects;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -21,10 +21,6 @@ import picocli.CommandLine.Option;
  * server.
  */
 final class ListenOption {
-  /** The options of Redis and NATS, which their recipes pass on. */
-  private static final Pattern PASSWORD_OPTION =
-      Pattern.compile("\\s--(requirepass|auth|pass) +(?!-|''|\"\")\\S");
-
   @Option(
       names = "--listen",
       paramLabel = "[ADDRESS:]PORT",
@@ -63,32 +59,30 @@ final class ListenOption {
       return;
     }
     if (!address.isLoopback() && server != null) {
-      requirePassword(address, server, new FirstEnvironment(folder)::gives);
+      requirePassword(address, new FirstEnvironment(folder).follow(server));
     }
     address.requireFree(launch.hosts().hasStreams());
   }
 
-  /** The recipe's line {@code # Declares: no-password} may name the variable that gives it one. */
-  static void requirePassword(ListenAddress address, String server, Predicate<String> isGiven) {
-    String variable =
-        Stream.of(server, ShippedRecipes.beside(server, "serve"))
-            .filter(Objects::nonNull)
-            .map(each -> ShippedRecipes.declared(each, "no-password"))
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(null);
-    if (variable == null || PASSWORD_OPTION.matcher(server).find()) {
-      return;
+  static void requirePassword(ListenAddress address, ServerCommand server) {
+    for (Recipe each : Recipe.allOf(server)) {
+      Optional<List<String>> means = each.missingPassword();
+      if (means.isPresent()) {
+        throw BadFile.whole(
+            "--listen " + address,
+            "would let other machines use a server that has no password",
+            remedy(means.orElseThrow()));
+      }
     }
-    Pattern assignment = Pattern.compile(Pattern.quote(variable) + "=(?!;|''|\"\")\\S");
-    if (variable.isEmpty() || !(isGiven.test(variable) || assignment.matcher(server).find())) {
-      throw BadFile.whole(
-          "--listen " + address,
-          "would let other machines use a server that has no password",
-          variable.isEmpty()
-              ? "listen on 127.0.0.1; or copy the recipe, give its server a password, and delete its line `Declares: no-password`"
-              : "set $%s, as in `sudo %1$s=… quorate`, or listen on 127.0.0.1. A fabric with a log takes the variable at the start after `live down`"
-                  .formatted(variable));
+  }
+
+  private static String remedy(List<String> means) {
+    if (means.isEmpty()) {
+      return "listen on 127.0.0.1; or copy the recipe, give its server a password, and delete its line `Declares: no-password`";
     }
+    return means.getFirst().startsWith("-")
+        ? "give the recipe the option %s, or listen on 127.0.0.1".formatted(means.getFirst())
+        : "set $%s, as in `sudo %1$s=… quorate`, or listen on 127.0.0.1. A fabric with a log takes the variable at the start after `live down`"
+            .formatted(means.getFirst());
   }
 }

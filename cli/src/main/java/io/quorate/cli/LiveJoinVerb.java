@@ -149,7 +149,8 @@ final class LiveJoinVerb implements Callable<Integer> {
             metrics.address(),
             ProgramVersion.ofJarWith(Agent.class));
     LiveFabrics.warnOfServers(folder, launch, console::complain);
-    Agent agent = new Agent(options, lasting.changes(folder), console::complain);
+    Agent agent =
+        new Agent(options, lasting.changes(folder, launch, console::complain), console::complain);
     if (launch.listen() != null) {
       // If an earlier "live join" was killed, its leftover processes may still hold the
       // --listen port. Stop them before checking that the port is free.

@@ -171,7 +171,7 @@ final class LiveUpVerb implements Callable<Integer> {
             folder.path(),
             launch,
             "If the data is in files, the start after the next `live down` applies it");
-        changes = servers.changes(folder.path());
+        changes = servers.changes(folder.path(), launch, console::complain);
         if (!changes.isEmpty() && !launch.hosts().ownFiles().holdData()) {
           throw changes.refusal();
         }

@@ -3,7 +3,10 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.operations.server.ServerCommand;
 import io.quorate.ovs.edge.ListenAddress;
+import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -11,7 +14,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ListenOptionTest {
   private static void listen(String server) {
     String command = server.replace("@", Invocation.ROOT.resolve("examples/servers") + "/");
-    ListenOption.requirePassword(ListenAddress.parse("0.0.0.0:7000"), command, _ -> false);
+    ListenOption.requirePassword(
+        ListenAddress.parse("0.0.0.0:7000"),
+        new ServerCommand(command, Path.of(""), Map.of("SECRET", "s")));
   }
 
   @ParameterizedTest
@@ -20,6 +25,12 @@ final class ListenOptionTest {
         "@redis/serve",
         "cd /srv && exec @redis/serve --requirepass ''",
         "REDISCLI_AUTH= @redis/serve",
+        "cd @redis && ./serve",
+        "cd @redis && setarch x86_64 ./serve & wait",
+        "REDISCLI_AUTH=unexported; @redis/serve",
+        "@redis/serve --requirepass \"$UNSET\"",
+        "echo --requirepass secret; @redis/serve",
+        "@memcached/serve --auth ignored",
         "@coap/serve",
         "@dhcp/serve",
         "@java/serve",
@@ -39,6 +50,10 @@ final class ListenOptionTest {
         "@redis/serve --requirepass secret",
         "REDISCLI_AUTH=secret @redis/serve",
         "@nats/serve --auth secret",
+        "cd @redis && ./serve --requirepass \"$SECRET\"",
+        "cd @redis && ./serve --requirepass $(cat secret)",
+        "export REDISCLI_AUTH=$SECRET; cd @redis; ./serve",
+        "cd @redis && ./own-server",
         "@dns/serve",
         "@mariadb/serve",
         "@postgresql/serve",

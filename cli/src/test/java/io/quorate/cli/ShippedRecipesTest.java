@@ -2,6 +2,8 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.operations.server.Recipe;
+import io.quorate.operations.server.ServerCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,13 +13,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ShippedRecipesTest {
+  private static final Path RECIPES = Invocation.ROOT.resolve("examples/servers");
+
+  @TempDir private Path home;
+
   @Test
-  void aWrapperGetsTheScriptsOfTheRecipeThatItRuns(@TempDir Path home) throws IOException {
-    Path recipe = Files.createDirectories(home.resolve("examples/servers/shop"));
+  void aWrapperGetsTheScriptsOfTheRecipeThatItRuns() throws IOException {
+    Path recipe = Files.createDirectories(home.resolve("shop"));
+    Files.writeString(recipe.resolve("serve"), "exec shop\n");
     Path flush = Files.createFile(recipe.resolve("flush"));
     Path wrapper = home.resolve("wrapper");
 
-    Files.writeString(wrapper, "umask 077\nexec " + recipe + "/serve --verbose\n");
+    Files.writeString(wrapper, "umask 077\nexec \"$(dirname \"$0\")/shop/serve\" --verbose\n");
     assertThat(ShippedRecipes.beside("sh " + wrapper, "flush")).contains(flush.toString());
     assertThat(ShippedRecipes.beside("sh " + wrapper, "shut-down")).isNull();
 
@@ -31,41 +38,77 @@ final class ShippedRecipesTest {
       quoteCharacter = '`',
       textBlock =
           """
-          @redis/serve --requirepass 'a&b' 2>&1 # true
-          A=b exec sh '@postgresql/serve'       # true
-          @mariadb/serve                        # true
-          @dns/serve                            # true
-          @memcached/serve                      # false
-          @nats/serve                           # false
-          @redis/serve --port 1 & exec shop     # false
-          shop --cache @redis/serve             # false
-          redis-server --unixsocket admin       # false
+          @redis/serve --requirepass 'a&b' 2>&1      # true
+          A=b exec sh '@postgresql/serve'            # true
+          @mariadb/serve                             # true
+          @dns/serve                                 # true
+          @dhcp/serve                                # true
+          @nginx/serve                               # true
+          @radius/serve                              # true
+          cd @redis && ./serve                       # true
+          cd @; umask 077; cd redis; exec sh serve   # true
+          (cd "@redis" && nice -n 5 ./serve >log)    # true
+          sh -c 'cd @redis && ./serve'               # true
+          env -C @redis ./serve                      # true
+          at=@redis; "$at"/serve                     # true
+          PATH=@redis:$PATH serve                    # true
+          cd @memcached && ./serve                   # false
+          @nats/serve                                # false
+          @redis/serve --port 1 & exec shop          # false
+          shop & @redis/serve                        # false
+          shop --daemon; @redis/serve                # false
+          shop --cache @redis/serve                  # false
+          cd @redis && shop                          # false
+          redis-server --unixsocket admin            # false
           """)
-  void onlyAScriptDeclaresThatItsDataIsInFiles(String command, boolean declares) {
-    String server = command.replace("@", Invocation.ROOT + "/examples/servers/");
+  void onlyTheWholeServerDeclaresThatItsDataIsInFiles(String command, boolean declares) {
+    String server = command.replace("@", RECIPES + "/");
 
     assertThat(ShippedRecipes.declaresDataInFiles(server)).isEqualTo(declares);
   }
 
   @Test
-  void aCopyDeclaresTheSameUntilItRunsAnotherServer(@TempDir Path home) throws IOException {
-    String recipe = Files.readString(Invocation.ROOT.resolve("examples/servers/redis/serve"));
+  void aCopyDeclaresTheSameUntilItRunsAnotherServer() throws IOException {
+    String recipe = Files.readString(RECIPES.resolve("redis/serve"));
     Path copy = Files.writeString(home.resolve("serve"), recipe);
-    Path wrapper = Files.writeString(home.resolve("wrapper"), "umask 077\nexec " + copy + "\n");
+    Path wrapper = Files.writeString(home.resolve("wrapper"), "mkdir /tmp/a\nexec " + copy + "\n");
     assertThat(ShippedRecipes.declaresDataInFiles("sh " + wrapper)).isTrue();
 
     Files.writeString(copy, recipe.replaceAll("(?m)^(?!#)(.*)redis-server", "$1shop"));
     assertThat(ShippedRecipes.declaresDataInFiles(copy.toString())).isFalse();
   }
 
+  /** The last two rows have the declarations of release 0.9.0. */
   @ParameterizedTest
-  @CsvSource({"redis,flush", "postgresql,shut-down", "mariadb,shut-down"})
-  void anEditedCopyGetsTheScriptOfItsRecipe(String name, String script) throws IOException {
-    Path recipes = Invocation.ROOT.resolve("examples/servers");
-    String text = Files.readString(recipes.resolve(name + "/serve"));
+  @CsvSource(
+      textBlock =
+          """
+          redis, flush, redis-server
+          postgresql, shut-down, postgres
+          mariadb, shut-down, mariadbd
+          redis, flush, redis-server .*--unixsocket admin
+          postgresql, shut-down, /postgres"? -D
+          """)
+  void anEditedCopyGetsTheScriptOfItsRecipe(String name, String script, String declared)
+      throws IOException {
+    Files.writeString(
+        home.resolve("my-server"),
+        Files.readString(RECIPES.resolve(name + "/serve"))
+            .replace("$SERVICE_PORT", "7000")
+            .replaceFirst("(?<=Declares: data-in-files ).*", declared));
+    Recipe copy = Recipe.allOf(ServerCommand.here("cd " + home + " && ./my-server")).getFirst();
 
-    assertThat(ShippedRecipes.fitting(recipes, text.replace("$SERVICE_PORT", "7000"), script))
-        .contains(name + "/" + script);
-    assertThat(ShippedRecipes.fitting(recipes, text.replaceAll("(?m)^", "# "), script)).isNull();
+    assertThat(copy.hasDataInFiles()).isTrue();
+    assertThat(copy.beside(script, RECIPES)).contains(RECIPES.resolve(name).resolve(script));
+  }
+
+  /** A command that the shell would reject must get the shell's own message. */
+  @Test
+  void anyBeginningOfACommandCanBeFollowed() {
+    String command = "a='b' \"$(c \"${d:-`e`}\" '\\')\" 2>&1 <f | sh -c \\\n\"cd ~/$1\" & . $((1))";
+
+    for (int end = 0; end <= command.length(); end++) {
+      assertThat(ShippedRecipes.declaresDataInFiles(command.substring(0, end))).isFalse();
+    }
   }
 }

@@ -26,6 +26,13 @@ public record ChangedFiles(List<Path> paths) {
             .changed().stream().filter(each -> !each.endsWith("ld.so.cache")).toList());
   }
 
+  /** Those files that the user has named, in the server's command or in a file that it names. */
+  public ChangedFiles namedBy(ServerCommand command) {
+    return isEmpty()
+        ? this
+        : new ChangedFiles(paths.stream().filter(new NamedFiles(command)::contains).toList());
+  }
+
   public boolean isEmpty() {
     return paths.isEmpty();
   }

@@ -133,10 +133,14 @@ public record FirstEnvironment(Path runDirectory) {
     }
   }
 
-  /** True if the next servers get a value in this variable. */
-  public boolean gives(String name) {
+  /** Follows a command in the folder, and with the variables, that the next servers get. */
+  public ServerCommand follow(String command) {
     Stored first = isFinal() ? read() : null;
-    return !(first == null ? System.getenv() : first.variables()).getOrDefault(name, "").isEmpty();
+    if (first == null) {
+      return ServerCommand.here(command);
+    }
+    File folder = new File(first.isFolderGone() ? here() : first.folder());
+    return new ServerCommand(withProgramFrom(folder, command), folder.toPath(), first.variables());
   }
 
   /**
