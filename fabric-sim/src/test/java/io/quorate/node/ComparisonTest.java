@@ -4,6 +4,7 @@ import static io.quorate.node.GroupReport.Comparison.DIFFERENT;
 import static io.quorate.node.GroupReport.Comparison.EQUAL;
 import static io.quorate.node.GroupReport.Comparison.UNKNOWN;
 import static io.quorate.node.Journal.bytes;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,10 +16,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,14 +40,49 @@ final class ComparisonTest {
     }
   }
 
-  /** Its digest must not be called, and it allows one view at a time. */
-  private static final class Streamed extends Journal implements StreamingStateMachine {
-    private boolean frozen;
+  /** A map whose snapshots depend on its capacity. A line "key=value" puts, and "key" removes. */
+  private abstract static class Hashed {
+    final Map<String, String> map = new HashMap<>();
 
+    public byte[] apply(byte[] lines) {
+      for (String line : Journal.text(lines).lines().toList()) {
+        String[] pair = line.split("=", 2);
+        map.compute(pair[0], (_, _) -> pair.length == 2 ? pair[1] : null);
+      }
+      return bytes("ok");
+    }
+
+    public byte[] query(byte[] key) {
+      return bytes(String.valueOf(map.get(Journal.text(key))));
+    }
+
+    public byte[] snapshot() {
+      return bytes(map.entrySet().stream().map(entry -> entry + "\n").collect(joining()));
+    }
+
+    public void restore(byte[] snapshot) {
+      map.clear();
+      apply(snapshot);
+    }
+  }
+
+  private static final class Dictionary extends Hashed implements StateMachine {
     @Override
     public long digest() {
-      throw new AssertionError("the node asked for the digest");
+      return map.hashCode();
     }
+  }
+
+  private static final class DigestedStream extends Streamed {
+    @Override
+    public long digest() {
+      return map.hashCode();
+    }
+  }
+
+  /** It has no digest, and allows one view at a time. */
+  private static class Streamed extends Hashed implements StreamingStateMachine {
+    private boolean frozen;
 
     @Override
     public View freeze() {
@@ -136,22 +175,95 @@ final class ComparisonTest {
   }
 
   static List<Supplier<StateMachine>> otherKinds() {
-    return List.of(Journal::new, Streamed::new);
+    return List.of(Dictionary::new, DigestedStream::new);
   }
 
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("otherKinds")
-  void otherMachinesAreComparedByTheirSnapshots(Supplier<StateMachine> kind) {
+  void otherMachinesAreComparedByTheirDigests(Supplier<StateMachine> kind) {
     found(kind);
     runRounds();
     assertThat(comparisonsAt(1)).containsOnly(EQUAL);
 
-    machines.get(1).apply(bytes("only at node 2"));
+    machines.get(1).apply(bytes("only at=node 2"));
     cluster.run(Duration.ofSeconds(8));
     assertThat(comparisonsAt(1)).containsExactly(EQUAL, DIFFERENT, EQUAL);
     assertThat(problemAt(1)).startsWith("the state of node 2 differs");
     assertHasStopped(2, "[1, 3]");
+  }
+
+  private static String sessions(int from, int to, String ending) {
+    return IntStream.range(from, to)
+        .mapToObj(n -> "session-" + n + ending + "\n")
+        .collect(joining());
+  }
+
+  /** Node 3 ends with the same entries as the others, in a smaller table. */
+  private void restartFromASnapshotAfterDeletions() {
+    cluster.propose(1, sessions(0, 500, "=open"));
+    cluster.propose(3, sessions(20, 500, ""));
+    cluster.get(cluster.group(3).snapshot());
+    cluster.crash(3);
+    cluster.start(3);
+    cluster.run(Duration.ofSeconds(8));
+    assertThat(machines.getLast().snapshot()).isNotEqualTo(machines.getFirst().snapshot());
+  }
+
+  @ParameterizedTest
+  @MethodSource("otherKinds")
+  void equalStatesMayHaveDifferentSnapshots(Supplier<StateMachine> kind) {
+    found(kind);
+    restartFromASnapshotAfterDeletions();
+
+    assertThat(comparisonsAt(3)).containsOnly(EQUAL);
+    assertNoProblems();
+  }
+
+  @Test
+  void withoutADigestDifferentSnapshotsAreReportedAndStopNobody() {
+    found(Streamed::new);
+    restartFromASnapshotAfterDeletions();
+
+    assertThat(problemAt(3)).startsWith("its snapshot differs from that of nodes [1, 2]");
+    assertThat(cluster.get(cluster.group(3).read(bytes("session-1")))).isEqualTo(bytes("open"));
+  }
+
+  @Test
+  void aLargeStateIsComparedToo() {
+    found(Dictionary::new);
+    machines.forEach(each -> each.apply(bytes("large=" + "x".repeat(5 << 20))));
+    cluster.founders.forEach(id -> cluster.get(cluster.group(id).snapshot()));
+    cluster.run(Duration.ofSeconds(8));
+    assertThat(comparisonsAt(1)).containsOnly(EQUAL);
+
+    machines.get(1).apply(bytes("only at=node 2"));
+    cluster.run(Duration.ofSeconds(8));
+    assertHasStopped(2, "[1, 3]");
+  }
+
+  static List<Supplier<StateMachine>> kindsWithoutAVersion() {
+    return List.of(Dictionary::new, Streamed::new);
+  }
+
+  /** A member of that release sends the checksum of its snapshot with the version -1. */
+  @ParameterizedTest
+  @MethodSource("kindsWithoutAVersion")
+  void membersOfRelease090AreNotComparedWithLaterOnes(Supplier<StateMachine> kind) {
+    found(() ->
+        machines.size() == 2
+            ? kind.get()
+            : new Digested() {
+              @Override
+              public int digestVersion() {
+                return -1;
+              }
+            });
+    cluster.run(Duration.ofSeconds(8));
+
+    assertThat(comparisonsAt(1)).containsExactly(EQUAL, EQUAL, UNKNOWN);
+    assertThat(comparisonsAt(3)).containsExactly(UNKNOWN, UNKNOWN, EQUAL);
+    assertNoProblems();
   }
 
   @Test
@@ -173,7 +285,7 @@ final class ComparisonTest {
 
   @Test
   void withoutAMajorityOfEqualStatesAllReportItAndNoneStops() {
-    found(Digested::new);
+    found(Journal::new);
     machines.get(1).apply(bytes("only at node 2"));
     machines.get(2).apply(bytes("only at node 3"));
     runRounds();
@@ -235,6 +347,21 @@ final class ComparisonTest {
           }
         });
     runRounds();
+
+    assertThat(comparisonsAt(1)).containsOnly(UNKNOWN);
+    assertNoProblems();
+  }
+
+  @Test
+  void aPlainDigestThatThrowsStopsNothing() {
+    found(() ->
+        new Journal() {
+          @Override
+          public long digest() {
+            throw new UnsupportedOperationException();
+          }
+        });
+    cluster.run(Duration.ofSeconds(8));
 
     assertThat(comparisonsAt(1)).containsOnly(UNKNOWN);
     assertNoProblems();

@@ -4,12 +4,10 @@ import io.quorate.paxos.machine.StateMachine;
 import java.util.function.LongSupplier;
 
 /**
- * A state machine whose digests the members of a group compare. A member stops if its digest
- * differs from the majority's. It may also implement any other kind of state machine.
- *
- * <p>Members never call {@link #digest}. Without this interface they compare the bytes of
- * snapshots. So implement it if equal states can have different snapshots, as when a new release of
- * your program writes them in another way.
+ * A state machine that computes its digest on another thread, and gives it a version. Members
+ * compare that digest in place of {@link #digest}. Implement it if {@code digest} would hold up
+ * commands for too long, or if a new release of your program computes other digests. It goes with
+ * any other kind of state machine.
  */
 public interface DigestedStateMachine extends StateMachine {
 

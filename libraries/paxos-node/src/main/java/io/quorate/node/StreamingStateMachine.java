@@ -61,7 +61,11 @@ public interface StreamingStateMachine extends StateMachine {
     return out.toByteArray();
   }
 
-  /** The checksum of a snapshot. Only tests ask for it; a node never does. */
+  /**
+   * The checksum of a snapshot, which members compute on another thread. Equal states can have
+   * different snapshots, so members only report a difference. Override this method, so that a
+   * member whose state differs stops.
+   */
   @Override
   default long digest() {
     CRC32C checksum = new CRC32C();

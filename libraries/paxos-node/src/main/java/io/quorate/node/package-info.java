@@ -15,7 +15,7 @@
  *       immutable view from {@code freeze()}.
  *   <li>{@code FrozenQueryMachine} gives large queries on another thread.
  *   <li>{@code StampedStateMachine} gives the slot and the logged time of each command.
- *   <li>{@code DigestedStateMachine} gives its own digest, which members compare.
+ *   <li>{@code DigestedStateMachine} gives its digest on another thread, and with a version.
  * </ul>
  *
  * <p><b>Formats.</b> The change of a group's format is itself an entry of the log. Format 3 lets
@@ -42,11 +42,10 @@
  * <p><b>A group's name.</b> To use a group's name again, call {@code delete} at every node first.
  * {@code leave} is not enough, because it keeps the data.
  *
- * <p><b>Comparing states.</b> Every {@code compare-interval}, members compare their states in the
- * background. A member stops if a majority of the voters agree on another state. It does not start
+ * <p><b>Comparing states.</b> Every {@code compare-interval}, members compare the results of {@code
+ * digest()}. A member stops if a majority of the voters agree on another digest. It does not start
  * again, and gives no backup, until its data is deleted. If no majority agrees, all members keep
- * running and log the difference; with a {@code DigestedStateMachine} it is also a problem. Members
- * compare a plain {@code StateMachine} only while its snapshot has at most 4 MiB.
+ * running and report a problem. A member spends at most a hundredth of its time on digests.
  *
  * <p><b>Flight Recorder.</b> Java Flight Recorder gets a node's events in the category
  * <i>Quorate</i>.

@@ -33,7 +33,11 @@ public interface StateMachine {
    */
   byte[] query(byte[] question);
 
-  /** A digest of the whole state; equal states have equal digests. */
+  /**
+   * A digest of the whole state. Equal states must have equal digests in every JVM, so do not use
+   * the {@code hashCode} of an array or an enum. A node stops if its digest differs from the
+   * majority's. Commands wait for this call, so a large state should keep its digest up to date.
+   */
   long digest();
 
   /** The whole state in bytes: the same on every replica that executed the same commands. */

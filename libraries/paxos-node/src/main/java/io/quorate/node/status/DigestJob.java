@@ -6,34 +6,33 @@ import io.quorate.node.StreamingStateMachine.View;
 import io.quorate.node.engine.GroupContext;
 import io.quorate.node.peers.NodeFrame;
 import io.quorate.node.snapshots.Compaction;
-import io.quorate.node.snapshots.MachineSnapshots;
 import io.quorate.paxos.machine.PiecewiseStateMachine;
 import io.quorate.paxos.machine.StateMachine;
 import java.io.BufferedOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Iterator;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
-import org.jspecify.annotations.Nullable;
 
-/** Computes one digest of this member's state in the background, while commands go on. */
+/** Computes one digest of this member's state. */
 final class DigestJob {
 
-  /** The version of a digest that is the checksum of a snapshot. */
-  static final int OF_SNAPSHOT = -1;
+  /**
+   * The version of what {@link StateMachine#digest} returns. Version -1 is never sent: a member of
+   * release 0.9.0 would take it for the checksum of a snapshot, and stop if its own differs.
+   */
+  private static final int OF_STATE = -2;
 
-  /** A plain machine copies its state on the loop, which is worth it only up to this size. */
-  private static final long COPY_BYTES_MAX = 4 << 20;
+  /** The version of a snapshot's checksum, which can differ between equal states. */
+  static final int OF_SNAPSHOT = -3;
 
   private final GroupContext group;
   private final Compaction snapshots;
   private final long slot;
   private final Consumer<NodeFrame.Digest> onDone;
   private final Consumer<Throwable> onFailed;
-  private final CRC32C checksum = new CRC32C();
-  private boolean blocksSnapshots;
 
   DigestJob(
       GroupContext group,
@@ -48,76 +47,71 @@ final class DigestJob {
     this.onFailed = onFailed;
   }
 
-  /** A machine has one view for snapshots at a time. */
+  /** A digest may be made from a snapshot, and some machines allow only one at a time. */
   static boolean isPossible(StateMachine machine, Compaction snapshots) {
     return switch (machine) {
       case DigestedStateMachine _ -> true;
       case StreamingStateMachine _, PiecewiseStateMachine _ -> !snapshots.isBusy();
-      default -> !snapshots.isBusy() && snapshots.size() <= COPY_BYTES_MAX;
+      default -> true;
     };
   }
 
-  /** Freezes the machine, which must be at the slot. One of the callbacks follows on the loop. */
+  /** The machine must be at the slot. One of the callbacks follows on the loop. */
   void start() {
     try {
-      if (group.machine() instanceof DigestedStateMachine machine) {
-        int version = machine.digestVersion();
-        LongSupplier view = machine.freezeDigest();
-        group.inBackground(view::getAsLong, digest -> finish(version, digest), this::fail);
-      } else {
-        snapshots.begin(group.self());
-        blocksSnapshots = true;
-        addNext(MachineSnapshots.freeze(group.machine()));
+      switch (group.machine()) {
+        case DigestedStateMachine machine ->
+            compute(machine.digestVersion(), machine.freezeDigest());
+        case StreamingStateMachine machine when !hasOwnDigest(machine) -> sum(machine.freeze());
+        case StateMachine machine -> {
+          long digest = machine.digest();
+          group.later(() -> finish(OF_STATE, digest));
+        }
       }
     } catch (Throwable e) {
-      fail(e);
+      onFailed.accept(e);
     }
   }
 
-  private void addNext(Iterator<View> parts) {
-    View part = parts.next();
+  private static boolean hasOwnDigest(StreamingStateMachine machine) throws NoSuchMethodException {
+    return machine.getClass().getMethod("digest").getDeclaringClass()
+        != StreamingStateMachine.class;
+  }
+
+  private void compute(int version, LongSupplier frozen) {
+    group.inBackground(frozen::getAsLong, digest -> finish(version, digest), onFailed);
+  }
+
+  private void sum(View view) {
+    snapshots.begin(group.self());
     group.inBackground(
-        () -> {
-          OutputStream out =
-              new BufferedOutputStream(
-                  new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
-          part.writeTo(out);
-          out.flush();
-          return parts;
-        },
-        _ -> proceed(part, parts, null),
-        cause -> proceed(part, parts, cause));
+        () -> checksum(view),
+        sum -> release(view, () -> finish(OF_SNAPSHOT, sum)),
+        cause -> release(view, () -> onFailed.accept(cause)));
   }
 
-  private void proceed(View added, Iterator<View> parts, @Nullable Throwable failure) {
+  private static long checksum(View view) throws IOException {
+    CRC32C checksum = new CRC32C();
+    OutputStream out =
+        new BufferedOutputStream(
+            new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
+    view.writeTo(out);
+    out.flush();
+    return checksum.getValue();
+  }
+
+  private void release(View view, Runnable next) {
+    snapshots.cancel();
     try {
-      added.release();
-      if (failure != null) {
-        fail(failure);
-      } else if (parts.hasNext()) {
-        addNext(parts);
-      } else {
-        finish(OF_SNAPSHOT, checksum.getValue());
-      }
+      view.release();
     } catch (Throwable e) {
-      fail(e);
+      onFailed.accept(e);
+      return;
     }
+    next.run();
   }
 
   private void finish(int version, long digest) {
-    unblockSnapshots();
     onDone.accept(new NodeFrame.Digest(slot, version, digest));
-  }
-
-  private void fail(Throwable cause) {
-    unblockSnapshots();
-    onFailed.accept(cause);
-  }
-
-  private void unblockSnapshots() {
-    if (blocksSnapshots) {
-      blocksSnapshots = false;
-      snapshots.cancel();
-    }
   }
 }

@@ -1,6 +1,5 @@
 package io.quorate.node.status;
 
-import io.quorate.node.DigestedStateMachine;
 import io.quorate.node.Group;
 import io.quorate.node.GroupReport.Comparison;
 import io.quorate.node.commands.Batch;
@@ -26,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * into the log, and every member sends the others its digest after that slot. A member that cannot
  * compute one leaves the round out. A member stops if a majority of the voters agree on another
  * digest, so a majority always goes on. Other differences are only reported, since nobody can tell
- * which state is right.
+ * which state is right. So are different checksums of snapshots, which stand in for the digests of
+ * a machine that has none.
  */
 public final class StateComparison {
 
@@ -128,6 +128,7 @@ public final class StateComparison {
     NodeFrame.Digest own = digests.get(group.self());
     for (NodeFrame.Digest other : digests.values()) {
       if (own != null
+          && own.version() != DigestJob.OF_SNAPSHOT
           && own.slot() == other.slot()
           && own.version() == other.version()
           && own.value() != other.value()) {
@@ -156,16 +157,7 @@ public final class StateComparison {
       outcomes.remove(node);
       return;
     }
-    boolean isNews = comparison(node) != Comparison.DIFFERENT;
     outcomes.put(node, own.value() == other.value() ? Comparison.EQUAL : Comparison.DIFFERENT);
-    if (isNews && own.value() != other.value() && own.version() == DigestJob.OF_SNAPSHOT) {
-      LOG.warn(
-          "{}: its snapshot at slot {} differs from that of node {}. Their states have diverged,"
-              + " unless equal states can have different snapshots; a DigestedStateMachine tells which",
-          group,
-          own.slot(),
-          node);
-    }
   }
 
   Comparison comparison(int node) {
@@ -174,18 +166,21 @@ public final class StateComparison {
         : Comparison.UNKNOWN;
   }
 
-  /**
-   * Names the minority. If no majority agrees, only a machine that vouches for its digests has it.
-   */
+  /** Names the minority, or else all who differ from this member. */
   public Optional<String> problem() {
     List<Integer> different = having(Comparison.DIFFERENT);
-    boolean isInMajority = isMajority(having(Comparison.EQUAL));
-    if (different.isEmpty() || !(isInMajority || group.machine() instanceof DigestedStateMachine)) {
+    NodeFrame.Digest own = digests.get(group.self());
+    if (own == null || different.isEmpty()) {
       return Optional.empty();
     }
     String others = different.size() == 1 ? "node " + different.getFirst() : "nodes " + different;
+    if (own.version() == DigestJob.OF_SNAPSHOT) {
+      return Optional.of(
+          "its snapshot differs from that of %s; implement digest(), which tells whether their states differ too"
+              .formatted(others));
+    }
     String what =
-        isInMajority
+        isMajority(having(Comparison.EQUAL))
             ? "the state of " + others + " differs from that of the other members"
             : "the state of this member differs from that of " + others;
     return Optional.of(what + "; check that the state machine is deterministic");
