@@ -165,7 +165,7 @@ final class NodeVerb implements Runnable {
       description =
           "The backup of a running node needs a majority, and includes every write that was"
               + " answered before. A stopped node may lack writes that other members have, so"
-              + " its backup needs --accept-loss, unless it is the only member.",
+              + " its backup needs --accept-loss, unless it is the only voter.",
       footer = "  ./quorate node backup data-1 map.backup --group map")
   static final class BackUp extends Subcommand {
     @Parameters(index = "0", paramLabel = "DIRECTORY", description = DIRECTORY)
@@ -194,7 +194,8 @@ final class NodeVerb implements Runnable {
       if (!isRunning
           && !acceptLoss
           && directory.inspect().stream()
-              .anyMatch(each -> each.name().equals(name) && each.members().size() > 1)) {
+              .filter(each -> each.name().equals(name) && each.problem().isEmpty())
+              .anyMatch(each -> !each.voters().equals(List.of(directory.node())))) {
         throw BadFile.whole(
             path.toString(),
             "no node is running here, and other members may have later writes",

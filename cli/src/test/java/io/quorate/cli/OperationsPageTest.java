@@ -173,6 +173,20 @@ final class OperationsPageTest {
   }
 
   @Test
+  void theBackupOfAStoppedMemberThatVotesAloneHasEveryWrite() {
+    group(1).transferLeadership(1).join();
+    group(1).remove(3).join();
+    group(1).remove(2).join();
+    start(4);
+    group(1).addLearner(4, address(4)).join();
+    ask(4, "put colour red");
+    stop(4, 1);
+
+    assertThat(node("backup a.yaml map.backup").exitCode()).isZero();
+    assertRefused("backup d.yaml late.backup", "--accept-loss");
+  }
+
+  @Test
   void theBackupOfAStoppedMemberNeedsAcceptLoss() {
     stop(3);
     ask(1, "put colour red");

@@ -8,6 +8,7 @@ import java.util.Optional;
  * appliedSlot + votedSlots} has lost least.
  *
  * @param members the nodes that the group is meant to have, ascending
+ * @param voters those of them that vote
  * @param snapshotSlot the first slot that the snapshot does not cover; 0 without one
  * @param appliedSlot every slot below it is known to be chosen
  * @param votedSlots the later slots for which this member has a value, which may have been chosen
@@ -18,6 +19,7 @@ public record GroupOnDisk(
     int clusterId,
     int format,
     List<Integer> members,
+    List<Integer> voters,
     long snapshotSlot,
     long appliedSlot,
     int votedSlots,
@@ -27,9 +29,10 @@ public record GroupOnDisk(
 
   public GroupOnDisk {
     members = List.copyOf(members);
+    voters = List.copyOf(voters);
   }
 
   static GroupOnDisk unreadable(String name, String problem) {
-    return new GroupOnDisk(name, 0, 0, List.of(), 0, 0, 0, 0, 0, Optional.of(problem));
+    return new GroupOnDisk(name, 0, 0, List.of(), List.of(), 0, 0, 0, 0, 0, Optional.of(problem));
   }
 }

@@ -99,7 +99,7 @@ final class RunningStore {
           new PeerUrls(nodeConfig.trunk().tls() != null, node.address(), config.peerAddress());
       RpcRoutes routes = routes(node, nodeConfig, probes);
       Executor hashing = pool("passwords", 1, WAITING_PASSWORDS_MAX);
-      services.addTo(routes, self, peerUrls, config.passwords(), hashing);
+      services.addTo(routes, self, peerUrls, config.passwords(), config.tokenLifetime(), hashing);
       start(self, config, nodeConfig);
       if (config.servesClients()) {
         server.serve(routes);

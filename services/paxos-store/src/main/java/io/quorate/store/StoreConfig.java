@@ -115,6 +115,7 @@ public final class StoreConfig {
     int requestRate = 250_000;
     int watches = 100_000;
     int passwordCost = Passwords.USUAL_COST;
+    Duration tokenLifetime = Duration.ofHours(24);
     Duration progressInterval = Duration.ofMinutes(10);
 
     /** Where a file has the keys, for mistakes that show only when the member starts. */
@@ -392,6 +393,14 @@ public final class StoreConfig {
     return with(next -> next.passwordCost = cost);
   }
 
+  /** How long a token that this member gives out is valid, from the login. 24 hours by default. */
+  public StoreConfig withTokenLifetime(Duration lifetime) {
+    if (lifetime.toSeconds() < 1) {
+      throw new IllegalArgumentException("a token must be valid for at least a second");
+    }
+    return with(next -> next.tokenLifetime = lifetime);
+  }
+
   /** For a member that only its own program calls: it accepts no connection from a client. */
   public StoreConfig withoutClients() {
     return with(next -> next.servesClients = false);
@@ -469,6 +478,10 @@ public final class StoreConfig {
 
   Passwords passwords() {
     return new Passwords(settings.passwordCost);
+  }
+
+  Duration tokenLifetime() {
+    return settings.tokenLifetime;
   }
 
   StoreLimits limits() {

@@ -2,7 +2,14 @@ package io.quorate.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.store.access.Token;
+import io.quorate.store.flags.EtcdFlags;
+import io.quorate.store.flags.EtcdMember;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +69,22 @@ final class AuthTest {
 
   private static void succeed(Gateway as, String path, String request) {
     assertThat(as.post(path, request)).startsWith("200 ");
+  }
+
+  @Test
+  void etcdsFlagSetsHowLongATokenIsValid() {
+    EtcdFlags flags = new EtcdFlags();
+    flags.take(List.of("--auth-token-ttl=300"));
+    store.close();
+    store =
+        Store.open(
+            new EtcdMember(flags, _ -> {}, Duration.ZERO).withSettings(StoreConfig.of(data)));
+
+    long before = Instant.now().getEpochSecond();
+    String answer = Gateway.of(store).post("auth/authenticate", "{'name':'app','password':'a'}");
+
+    Token token = Objects.requireNonNull(Token.parse(Gateway.field("token", answer)));
+    assertThat(token.expiresAt() - 300).isBetween(before, Instant.now().getEpochSecond());
   }
 
   @Test

@@ -49,7 +49,7 @@ final class EtcdDefaultsTest {
       peer-client-cert-auth=false peer-trusted-ca-file= peer-auto-tls=false peer-crl-file=
       peer-cert-allowed-cn= peer-cert-allowed-hostname= self-signed-cert-validity=1 cipher-suites=
       tls-min-version=TLS1.2 tls-max-version= cors=* host-whitelist=* auth-token=simple
-      bcrypt-cost=10 enable-pprof=false metrics=basic logger=capnslog logger=zap
+      auth-token-ttl=300 bcrypt-cost=10 enable-pprof=false metrics=basic logger=capnslog logger=zap
       log-output=default log-outputs=default log-level=info log-format=json log-package-levels=
       debug=false enable-log-rotation=false
       log-rotation-config-json={"maxsize":100,"maxage":0,"maxbackups":0,"localtime":false,"compress":false}

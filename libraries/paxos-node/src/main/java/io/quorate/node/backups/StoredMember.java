@@ -76,6 +76,7 @@ public final class StoredMember {
             clusterId(),
             state.format(),
             state.roster().nodes(),
+            state.roster().voters(),
             snapshotSlot,
             appliedSlot,
             votedSlots,

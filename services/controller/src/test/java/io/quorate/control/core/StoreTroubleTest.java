@@ -240,6 +240,21 @@ final class StoreTroubleTest {
   }
 
   @Test
+  void aStoreThatWasRestoredFromItsOwnBackupStopsNoController() {
+    var _ = one.core.identifyStore();
+    put(one, "things/kept");
+    Runnable restore = backUp();
+    put(one, "things/lost");
+
+    restore.run();
+    rig.runSeconds(10);
+
+    assertThat(one.core.storeId()).isNotZero();
+    assertThat(one.core.failure()).isNotDone();
+    assertThat(one.core.records().under("things/")).containsOnlyKeys("things/kept");
+  }
+
+  @Test
   void aStoreThatWasEmptiedStopsTheControllerBeforeItRemovesAFlow() {
     var _ = one.core.identifyStore();
     put(one, "ports/p");

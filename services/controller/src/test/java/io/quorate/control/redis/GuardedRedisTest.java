@@ -65,13 +65,15 @@ final class GuardedRedisTest {
 
   @ParameterizedTest
   @CsvSource({
-    "appendonly, no, yes",
-    "appendfsync, everysec, always",
-    "no-appendfsync-on-rewrite, yes, no",
-    "maxmemory-policy, allkeys-lru, noeviction"
+    "appendonly, no, yes, appendonly, yes",
+    "appendfsync, everysec, always, appendfsync, always",
+    "no-appendfsync-on-rewrite, yes, no, no-appendfsync-on-rewrite, no",
+    "maxmemory-policy, allkeys-lru, noeviction, maxmemory-policy, volatile-lru",
+    "maxmemory-policy, allkeys-lru, noeviction, maxmemory, 0"
   })
-  void aRedisThatMayLoseAWriteIsRefused(
-      String key, String unsafe, String safe, @TempDir Path folder) throws Exception {
+  void onlyARedisThatMayLoseAWriteIsRefused(
+      String key, String unsafe, String safe, String nextKey, String harmless, @TempDir Path folder)
+      throws Exception {
     String address = ReservedPorts.takeAddress();
     String command =
         "%s --bind 127.0.0.1 --port %s --dir %s --appendonly yes --appendfsync always --maxmemory 1gb"
@@ -94,6 +96,10 @@ final class GuardedRedisTest {
           .hasMessageContaining(advice);
       assertThat(store.revision().get()).isZero();
       assertThatThrownBy(opening::get).hasMessageContainingAll("store.yaml", advice);
+
+      operator.configSet(nextKey, harmless);
+      assertThat(store.commit(new Commit(1, Map.of("a/1", "{}"))).get()).isTrue();
+      opening.get().close();
     }
   }
 }

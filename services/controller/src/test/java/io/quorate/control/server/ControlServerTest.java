@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.control.store.ControlStore;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.trunk.config.Address;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -82,6 +85,26 @@ final class ControlServerTest {
           .hasMessageContaining("no switch can connect");
     } catch (IllegalStateException e) {
       assertThat(e).hasMessageContaining("no switch can connect"); // Another program has the ports.
+    }
+  }
+
+  @Test
+  void aControllerStartsAgainOnPortsThatItsSwitchesHaveJustUsed() throws IOException {
+    InetSocketAddress bridges =
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), ReservedPorts.take());
+    InetSocketAddress databases =
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), ReservedPorts.take());
+    ControlConfig listening = config.withSwitchPorts(bridges, databases);
+    try (Socket bridge = new Socket();
+        Socket database = new Socket()) {
+      try (ControlServer _ = ControlServer.open(listening)) {
+        bridge.connect(bridges);
+        database.connect(databases);
+        assertThat(bridge.getInputStream().read()).isNotNegative();
+        assertThatThrownBy(() -> ControlServer.open(listening))
+            .hasMessageContaining("no switch can connect");
+      }
+      ControlServer.open(listening).close();
     }
   }
 }

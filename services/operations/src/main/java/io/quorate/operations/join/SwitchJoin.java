@@ -232,12 +232,24 @@ public final class SwitchJoin {
     String underlay =
         get("Bridge", device, "name").isEmpty() ? vsctl("iface-to-br", device) : device;
     for (String each : vsctl("list-ifaces", underlay).lines().toList()) {
-      if (get("Interface", each, "type").isEmpty()
-          && !run("ip", "-o", "link", "show", each).contains("NOARP")) {
+      if (get("Interface", each, "type").isEmpty() && answersForOthers(each)) {
         throw new OperationFailure(
             "%s answers ARP for %s too; run ip link set %1$s arp off".formatted(each, address));
       }
     }
+  }
+
+  /** Whether the kernel answers ARP on a device for the addresses of its other devices. */
+  private boolean answersForOthers(String device) {
+    String setting = "/proc/sys/net/ipv4/conf/%s/arp_ignore";
+    int mode =
+        run("cat", setting.formatted("all"), setting.formatted(device))
+            .lines()
+            .mapToInt(Integer::parseInt)
+            .max()
+            .orElse(0);
+    return !List.of(1, 2, 8).contains(mode)
+        && !run("ip", "-o", "link", "show", device).contains("NOARP");
   }
 
   /** It requests no number, because that would take the number from another port. */

@@ -177,6 +177,7 @@ public final class EtcdMember {
     config = set(config, "max-request-bytes", this::withRequestBytes);
     config = set(config, "quota-backend-bytes", this::withQuota);
     config = set(config, "bcrypt-cost", EtcdMember::withPasswordCost);
+    config = set(config, "auth-token-ttl", EtcdMember::withTokenLifetime);
     config = set(config, "watch-progress-notify-interval", this::withProgressInterval);
     Flag mode = flags.get("auto-compaction-mode", "periodic");
     if (!List.of("periodic", "revision").contains(mode.text())) {
@@ -210,6 +211,13 @@ public final class EtcdMember {
       return config.withProgressInterval(PROGRESS_INTERVAL_MIN);
     }
     return config.withProgressInterval(interval);
+  }
+
+  /** 0 means the default. */
+  private static StoreConfig withTokenLifetime(StoreConfig config, Flag flag) {
+    return flag.number(0) == 0
+        ? config
+        : config.withTokenLifetime(Duration.ofSeconds(flag.limit()));
   }
 
   private static StoreConfig withPasswordCost(StoreConfig config, Flag flag) {

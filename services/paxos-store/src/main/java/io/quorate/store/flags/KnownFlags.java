@@ -38,7 +38,7 @@ final class KnownFlags {
           """
           listen-metrics-urls auto-compaction-mode auto-compaction-retention max-txn-ops
           quota-backend-bytes max-concurrent-streams watch-progress-notify-interval bcrypt-cost
-          max-request-bytes
+          max-request-bytes auth-token-ttl
           """);
 
   private static final Set<String> IGNORED =
@@ -93,7 +93,6 @@ final class KnownFlags {
           entry("enable-grpc-gateway", "true"),
           entry("proxy", "off"),
           entry("auth-token", "simple"),
-          entry("auth-token-ttl", "86400"),
           entry("cors", "*"),
           entry("host-whitelist", "*"),
           entry("tls-min-version", "TLS1.2"),

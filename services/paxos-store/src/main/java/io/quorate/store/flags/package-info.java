@@ -14,8 +14,8 @@
  *   <li>Certificates: {@code --auto-tls}, {@code --…-crl-file}, {@code --…-allowed-cn}, {@code
  *       --…-allowed-hostname}, {@code --…client-cert-file}, {@code --cipher-suites}, {@code
  *       --tls-min-version}.
- *   <li>Clients: {@code --auth-token}, {@code --auth-token-ttl}, {@code --cors}, {@code
- *       --host-whitelist}, {@code --enable-grpc-gateway}.
+ *   <li>Clients: {@code --auth-token}, {@code --cors}, {@code --host-whitelist}, {@code
+ *       --enable-grpc-gateway}.
  * </ul>
  *
  * <p><b>Members.</b> The members' ids follow the order of their names. A member with data ignores

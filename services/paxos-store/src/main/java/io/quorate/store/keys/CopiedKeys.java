@@ -4,6 +4,7 @@ import io.quorate.store.proto.KeyValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /** Collects the keys that another store had at one revision, without their history. */
 public final class CopiedKeys {
@@ -41,6 +42,11 @@ public final class CopiedKeys {
     bytes += version.bytes();
     wastedBytes += version.wastedBytes();
     digest += version.digest();
+  }
+
+  /** Counts the keys whose lease passes a test. A key without a lease has the lease 0. */
+  public long countKeys(LongPredicate lease) {
+    return versions.stream().mapToLong(KeyVersion::lease).filter(lease).count();
   }
 
   /** They are compacted at the next revision, because the deletes of their own are unknown. */

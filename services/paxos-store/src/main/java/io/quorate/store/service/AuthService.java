@@ -37,7 +37,6 @@ import java.util.function.Function;
 /** Users, roles and tokens. Passwords are hashed here, so that none enters the log. */
 final class AuthService {
 
-  private static final Duration TOKEN_LIFETIME = Duration.ofHours(24);
   private static final EmptyRequest NOTHING = EmptyRequest.getDefaultInstance();
   private static final UserRequest USER = UserRequest.getDefaultInstance();
   private static final RoleRequest ROLE = RoleRequest.getDefaultInstance();
@@ -52,15 +51,17 @@ final class AuthService {
   private final Backend backend;
   private final Executor hashing;
   private final Passwords passwords;
+  private final Duration tokenLifetime;
 
   /**
    * Serves one member.
    *
    * @param hashing runs the slow hashes, or throws the status that says it is busy
    */
-  AuthService(Backend backend, Passwords passwords, Executor hashing) {
+  AuthService(Backend backend, Passwords passwords, Duration tokenLifetime, Executor hashing) {
     this.backend = backend;
     this.passwords = passwords;
+    this.tokenLifetime = tokenLifetime;
     this.hashing = hashing;
   }
 
@@ -190,7 +191,7 @@ final class AuthService {
     if (!passwords.matches(request.getPassword(), hash) || user == null) {
       throw EtcdError.AUTH_FAILED.exception();
     }
-    long expiresAt = Instant.now().plus(TOKEN_LIFETIME).getEpochSecond();
+    long expiresAt = Instant.now().plus(tokenLifetime).getEpochSecond();
     Token token = Token.issue(user, expiresAt, access.state().getTokenKey());
     return TokenResponse.newBuilder().setHeader(backend.header()).setToken(token.text()).build();
   }

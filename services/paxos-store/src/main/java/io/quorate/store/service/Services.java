@@ -37,7 +37,12 @@ public record Services(Backend backend, KvService kv, LeaseService leases, Watch
    * @param hashing hashes passwords
    */
   public void addTo(
-      RpcRoutes routes, Member self, PeerUrls peerUrls, Passwords passwords, Executor hashing) {
+      RpcRoutes routes,
+      Member self,
+      PeerUrls peerUrls,
+      Passwords passwords,
+      Duration tokenLifetime,
+      Executor hashing) {
     kv.addTo(routes);
     leases.addTo(routes);
     watches.addTo(routes);
@@ -45,7 +50,7 @@ public record Services(Backend backend, KvService kv, LeaseService leases, Watch
     new ElectionService(this).addTo(routes);
     new ClusterService(backend, self, peerUrls).addTo(routes);
     new MaintenanceService(backend).addTo(routes);
-    new AuthService(backend, passwords, hashing).addTo(routes);
+    new AuthService(backend, passwords, tokenLifetime, hashing).addTo(routes);
     addHealthTo(routes);
   }
 

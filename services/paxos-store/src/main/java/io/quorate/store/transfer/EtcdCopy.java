@@ -22,7 +22,8 @@ import java.util.TreeSet;
  * The keys that a running etcd had at one revision, and its leases.
  *
  * @param revision etcd's, at which the keys were read
- * @param laterRevisions how many more etcd had made when the copy was complete
+ * @param laterRevisions how many more etcd had made when the copy was complete; 0 if they have only
+ *     deleted the keys of ended leases, as the copy will
  */
 public record EtcdCopy(StoreContents contents, long revision, int leases, long laterRevisions) {
 
@@ -59,7 +60,23 @@ public record EtcdCopy(StoreContents contents, long revision, int leases, long l
     }
     StoreContents contents =
         new StoreContents(FirstState.of(keys.keyspace(), ttlSeconds, access), 0, 0);
-    return new EtcdCopy(contents, revision, leases.size(), currentRevision(etcd) - revision);
+    long remaining = keys.countKeys(lease -> lease == 0 || ttlSeconds.getOrDefault(lease, 0L) > 0);
+    return new EtcdCopy(
+        contents, revision, leases.size(), laterRevisions(etcd, revision, remaining));
+  }
+
+  /** Leases end by themselves, so etcd makes revisions even after its writers have stopped. */
+  private static long laterRevisions(EtcdGateway etcd, long revision, long remainingKeys)
+      throws IOException {
+    long now = currentRevision(etcd);
+    if (now == revision) {
+      return 0;
+    }
+    RangeRequest.Builder all =
+        RangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).setRevision(now);
+    long count = range(etcd, all.clone().setCountOnly(true)).getCount();
+    all.setMinModRevision(revision + 1).setKeysOnly(true).setLimit(1);
+    return count == remainingKeys && range(etcd, all).getKvsCount() == 0 ? 0 : now - revision;
   }
 
   /** A client that may read without a password may still be a user, by its certificate. */

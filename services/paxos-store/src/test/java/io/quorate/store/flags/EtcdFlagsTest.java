@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members in this JVM that are started as etcd is. */
 @Timeout(600)
@@ -194,6 +195,24 @@ final class EtcdFlagsTest {
         .hasMessageContaining("etcd.yaml:10:39: peer-allowed-cn: the store does not support this");
   }
 
+  /** Each is the harmless neighbour of a refusal below. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--bcrypt-cost=0",
+        "--bcrypt-cost=4",
+        "--bcrypt-cost=31",
+        "--auth-token-ttl=0",
+        "--cert-file= --peer-cert-file=",
+        "--cert-file=@a.pem --key-file=@a.key --listen-client-urls=http://127.0.0.1:1,https://127.0.0.1:2",
+        "--cert-file=@a.pem --key-file=@a.key --listen-metrics-urls=https://127.0.0.1:1",
+        "--peer-cert-file=@a.pem --peer-key-file=@a.key --peer-trusted-ca-file=@a.pem --listen-peer-urls=https://127.0.0.1:1"
+      })
+  void securityFlagsThatTheStoreObeysAreAccepted(String flags) {
+    assertThat(config("--data-dir=@data " + flags, Map.of()).servesClients()).isTrue();
+    assertThat(notes).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -202,7 +221,7 @@ final class EtcdFlagsTest {
           --force-new-cluster                          | --force-new-cluster: the store does not support this
           --peer-cert-allowed-cn=a                     | --peer-cert-allowed-cn: the store does not support this
           --auth-token jwt,pub-key=a                   | or set it to simple
-          --auth-token-ttl=300                         | or set it to 86400
+          --auth-token-ttl=soon                        | --auth-token-ttl: expected a whole number
           --bcrypt-cost=32                             | expected a cost from 4 to 31
           --cert-file=a.pem                            | --cert-file: it would not be used
           --peer-cert-file=a.pem                       | --peer-cert-file: it would not be used

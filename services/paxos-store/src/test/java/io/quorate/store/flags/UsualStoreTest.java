@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,6 +90,20 @@ final class UsualStoreTest {
         .hasMessageContaining("the empty default.etcd, though " + usual);
 
     flags.take(List.of("--data-dir=chosen"));
+    member.refuseToLeave(usual);
+  }
+
+  @Test
+  void aStartAsEtcdGoesOnBesideAFolderWithoutAStoreOrWithItsOwnData(@TempDir Path folder)
+      throws IOException {
+    EtcdFlags flags = new EtcdFlags();
+    flags.take(List.of("--name=" + folder.resolve("north")));
+    EtcdMember member = new EtcdMember(flags, notes::add, Duration.ZERO);
+    Files.writeString(folder.resolve("prices.csv"), "tea,3");
+    member.refuseToLeave(folder);
+
+    assertThatThrownBy(() -> member.refuseToLeave(usual)).hasMessageContaining("north.etcd");
+    Store.open(StoreConfig.of(folder.resolve("north.etcd"))).close();
     member.refuseToLeave(usual);
   }
 }

@@ -108,6 +108,19 @@ final class EtcdCopyTest {
   }
 
   @Test
+  void theEndOfALeaseIsNoWriteThatTheCopyLacks() throws IOException {
+    assertThat(copy(() -> source.revoke(lease).join()).laterRevisions()).isZero();
+  }
+
+  @Test
+  void aDeletionAloneOrAChangedValueIsSuchAWrite() throws IOException {
+    StoreTransaction deletion = new StoreTransaction().delete("key-39");
+
+    assertThat(copy(() -> source.commit(deletion).join()).laterRevisions()).isEqualTo(1);
+    assertThat(copy(() -> source.put("key-10", VALUE).join()).laterRevisions()).isEqualTo(1);
+  }
+
+  @Test
   void aCompactionBetweenPagesFailsTheCopy() {
     assertThatThrownBy(() -> copy(() -> source.compact(source.put("new", VALUE).join()).join()))
         .hasMessageContaining("has been compacted");
