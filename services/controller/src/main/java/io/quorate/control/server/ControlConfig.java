@@ -21,7 +21,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -194,8 +193,7 @@ public final class ControlConfig {
         ConfigValue address = value.allowKeys(List.of("url", "tls")).get("url");
         URI url = address.check(() -> Keystone.url(address.text()));
         SSLContext tls = value.find("tls").map(StoreSettings::tls).orElse(null);
-        yield with(
-            next -> next.keystone = log -> new Keystone(url, tls, InstantSource.system(), log));
+        yield with(next -> next.keystone = log -> new Keystone(url, tls, log));
       }
       case "switches" ->
           with(next -> {

@@ -9,18 +9,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,40 +27,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks OpenStack's identity service, by its API v3, whose a token is. Any token may validate
- * itself, so the controller needs no account there. Thread-safe.
+ * itself, so the controller needs no account there. No answer is kept, so a revoked token stops
+ * working at once. Thread-safe.
  */
 public final class Keystone implements AutoCloseable {
 
-  /** A token that is revoked works for at most this long. */
-  private static final Duration REMEMBERED = Duration.ofMinutes(1);
-
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final int REMEMBERED_MAX = 10_000;
   private static final int QUESTIONS_MAX = 64;
   private static final int ANSWER_BYTES_MAX = 1 << 20;
 
-  private record Validation(Caller caller, Optional<AccessRules> rules, Instant until) {
+  private record Validation(Caller caller, Optional<AccessRules> rules) {
     Caller admit(String method, String path) {
       rules.ifPresent(each -> each.require(method, path));
       return caller;
-    }
-
-    /** Ten rules count as another token that is remembered. */
-    int weight() {
-      return 1 + rules.map(each -> each.rules().size() / 10).orElse(0);
     }
   }
 
   private final URI validations;
   private final HttpClient http;
-  private final InstantSource clock;
   private final Consumer<String> log;
   private final AtomicBoolean isFailing = new AtomicBoolean();
 
-  // Both by the token's digest.
-  private final SequencedMap<String, Validation> remembered = new LinkedHashMap<>();
+  /** By the token's digest. */
   private final Map<String, CompletableFuture<Validation>> asked = new HashMap<>();
-  private int rememberedWeight;
 
   /**
    * Does not connect yet.
@@ -73,9 +57,8 @@ public final class Keystone implements AutoCloseable {
    * @param url as {@link #url} gives it
    * @param tls null for the authorities that Java trusts
    */
-  public Keystone(URI url, @Nullable SSLContext tls, InstantSource clock, Consumer<String> log) {
+  public Keystone(URI url, @Nullable SSLContext tls, Consumer<String> log) {
     this.validations = URI.create(url + "/auth/tokens?nocatalog=1");
-    this.clock = clock;
     this.log = log;
     HttpClient.Builder client =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
@@ -105,10 +88,6 @@ public final class Keystone implements AutoCloseable {
 
   private synchronized CompletableFuture<Validation> validate(String token) {
     String key = Tokens.digest(token);
-    Validation known = remembered.get(key);
-    if (known != null && clock.instant().isBefore(known.until())) {
-      return CompletableFuture.completedFuture(known);
-    }
     CompletableFuture<Validation> answer = asked.get(key);
     if (answer != null) {
       return answer;
@@ -121,25 +100,18 @@ public final class Keystone implements AutoCloseable {
     Thread.startVirtualThread(() -> {
       try {
         Validation found = ask(token);
-        finish(key, found);
+        finish(key);
         result.complete(found);
       } catch (RuntimeException e) {
-        finish(key, null);
+        finish(key);
         result.completeExceptionally(e);
       }
     });
     return result;
   }
 
-  private synchronized void finish(String key, @Nullable Validation found) {
+  private synchronized void finish(String key) {
     asked.remove(key);
-    if (found != null) {
-      Validation former = remembered.putLast(key, found);
-      rememberedWeight += found.weight() - (former == null ? 0 : former.weight());
-      while (rememberedWeight > REMEMBERED_MAX) {
-        rememberedWeight -= remembered.pollFirstEntry().getValue().weight();
-      }
-    }
   }
 
   private Validation ask(String token) {
@@ -153,14 +125,11 @@ public final class Keystone implements AutoCloseable {
     }
     try {
       JsonObject found = JsonText.object(answer.body()).object("token");
-      Instant expiry = Instant.parse(found.text("expires_at"));
-      Instant until = clock.instant().plus(REMEMBERED);
       if (isFailing.getAndSet(false)) {
         log.accept("Keystone answers again");
       }
-      return new Validation(
-          caller(found), AccessRules.of(found), expiry.isBefore(until) ? expiry : until);
-    } catch (IllegalArgumentException | DateTimeException _) {
+      return new Validation(caller(found), AccessRules.of(found));
+    } catch (IllegalArgumentException _) {
       throw unavailable("its answer is not a token of the API v3");
     }
   }

@@ -5,10 +5,11 @@
  * page, requests that need no token, and requests with a bad token or origin. For each of these
  * three kinds, the limit is 250 requests a second from one client address.
  *
- * <p><b>Keystone.</b> At most 64 tokens are checked at a time. So during a flood of wrong tokens, a
- * valid token that needs a check may get 429. If an application credential has access rules, one of
- * its rules for the service {@code network} must match the request's method and path. If no rule
- * matches, the request gets 401. A rule's path may be a pattern such as {@code /v2.0/ports/*}.
+ * <p><b>Keystone.</b> Keystone checks the token of every request, and at most 64 tokens at a time.
+ * So during a flood of wrong tokens, a valid token may get 429. If an application credential has
+ * access rules, one of its rules for the service {@code network} must match the request's method
+ * and path. If no rule matches, the request gets 401. A rule's path may be a pattern such as {@code
+ * /v2.0/ports/*}.
  *
  * <p><b>Further limits.</b> All administrators together may make 2,000 requests a second. All
  * clients share 1,024 connections. An application credential may have up to 100 access rules.

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +30,6 @@ final class KeystoneTest {
   private final Tokens tokens;
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final AtomicInteger questions = new AtomicInteger();
-  private Instant now = Instant.parse("2030-01-01T00:00:00Z");
   private volatile int status = 200;
   private volatile String scope = "'project':{'id':'p1','name':'red'}";
 
@@ -44,7 +42,7 @@ final class KeystoneTest {
             this::answer);
     server.start();
     URI url = Keystone.url("http://127.0.0.1:" + server.getAddress().getPort() + "/identity/");
-    keystone = new Keystone(url, null, () -> now, log::add);
+    keystone = new Keystone(url, null, log::add);
     tokens = new Tokens(Map.of("listed", Caller.ADMINISTRATOR), keystone);
   }
 
@@ -106,7 +104,7 @@ final class KeystoneTest {
   }
 
   @Test
-  void aRememberedTokenIsHeldToItsAccessRules() {
+  void aTokenIsHeldToItsAccessRules() {
     scope =
         "'project':{'id':'p1'},'application_credential':{'access_rules':"
             + "[{'service':'network','method':'GET','path':'/v2.0/networks'}]}";
@@ -114,7 +112,6 @@ final class KeystoneTest {
     assertThat(answerTo("admin", "GET", "/v2.0/networks")).isEqualTo("200");
     assertThat(answerTo("admin", "POST", "/v2.0/networks")).matches("401 .* no access rule .*");
     assertThat(answerTo("admin", "GET", "/v2.0/ports")).startsWith("401");
-    assertThat(questions).hasValue(1);
   }
 
   @Test
@@ -125,16 +122,10 @@ final class KeystoneTest {
   }
 
   @Test
-  void aTokenIsRememberedForAMinuteButNotBeyondItsEnd() {
-    assertThat(List.of(statusFor("member"), statusFor("member"), statusFor("listed")))
-        .containsOnly(200);
+  void aRevokedTokenStopsWorkingAtOnce() {
+    assertThat(List.of(statusFor("member"), statusFor("listed"))).containsOnly(200);
     assertThat(questions).hasValue(1);
 
-    now = Instant.parse("2030-01-01T00:09:50Z");
-    assertThat(statusFor("member")).isEqualTo(200);
-    assertThat(questions).hasValue(2);
-
-    now = now.plusSeconds(10);
     status = 401;
     assertThat(statusFor("member")).isEqualTo(401);
   }
