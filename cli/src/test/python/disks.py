@@ -32,7 +32,7 @@ class Disk:
         self.path = path
         self.pool = Path(f"pool-of-{path.name}").absolute()
         self.volume = self.pool / "volume"
-        path.mkdir()
+        path.mkdir(exist_ok=True)
         self.pool.mkdir()
         run("mount", "-t", "tmpfs", "-o", f"size={2 * megabytes}m", "none", self.pool)
         run("mkfs.ext4", "-qm0", "-b4096", "-Elazy_itable_init=0,lazy_journal_init=0", self.volume, f"{megabytes}M")

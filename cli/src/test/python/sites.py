@@ -82,8 +82,9 @@ class ThreeMachines(Site):
     host = "192.0.2.1"
     names = ("m1", "m2", "m3")
 
-    def __init__(self, server: str) -> None:
+    def __init__(self, server: str, *options: object) -> None:
         self.server = server
+        self.options = options
         os.environ["REDISCLI_AUTH"] = "example"  # Other machines reach these servers.
         self.disks = {each: Disk(Path(each).absolute(), DISK_MEGABYTES) for each in self.names}
         self.agents: dict[str, subprocess.Popen[bytes]] = {}
@@ -111,7 +112,7 @@ class ThreeMachines(Site):
         words += ["unshare", "--pid", "--fork", "--kill-child", "--mount-proc"]
         words += ["sh", "-ec", 'mount -t tmpfs -o mode=755 none /run; "$@"; exit', "init", *self.quorate(machine)]
         words += ["join", "fabric.yaml", "--keys", f"keys/{machine}", "--links", "direct", "--no-record", "--tcp"]
-        words += ["--server", self.server, "--listen", f"0.0.0.0:{self.port}", *OPTIONS]
+        words += ["--server", self.server, "--listen", f"0.0.0.0:{self.port}", *OPTIONS, *self.options]
         with open(f"{machine}.log", "ab") as log:
             self.agents[machine] = subprocess.Popen([str(each) for each in words], stdout=log, stderr=log)
         fabric.until(lambda: attempt("pgrep", "-P", self.agents[machine].pid)[0] == 0, self.logs)

@@ -260,7 +260,7 @@ class Floor(unittest.TestCase):
         site.await_hosts()
 
     def test_long_history(self) -> None:
-        site = OneMachine(f"{RECIPE}/serve")
+        site = OneMachine(f"{RECIPE}/serve", "--restart-at", "never")
         exchange(site, "incrby stock 75")
         disk = os.statvfs(DATA)
         run("fallocate", "-l", disk.f_bavail * disk.f_frsize - (250 << 20), DATA / "filler")

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
+import io.quorate.hosts.driver.Upkeep;
 import io.quorate.operations.server.ChangedFiles;
 import io.quorate.operations.server.FirstEnvironment;
 import io.quorate.ovs.server.HostOptions;
@@ -52,6 +53,15 @@ final class LastingOptions {
   private @Nullable String shutDown;
 
   @Option(
+      names = "--restart-at",
+      paramLabel = "HH:MM|never",
+      description =
+          "Local time at which servers whose data is in files may restart, to shorten a log that"
+              + " has reached --host-log. Connections break then (docs/run/operate.md). Default:"
+              + " as soon as the log has that size.")
+  private @Nullable String restartAt;
+
+  @Option(
       names = "--former-versions",
       description =
           "Let servers that replay their log go on with the former versions of changed programs,"
@@ -89,8 +99,12 @@ final class LastingOptions {
     if (server != null && hosts.isDeterministic()) {
       boolean mayRestart = canRestart && hosts.save() == null && fabric.services().size() == 1;
       OwnFiles own = ownFiles(server, mayRestart && ShippedRecipes.declaresDataInFiles(server));
-      return launch.withHosts(hosts.with(hosts.criu(), hosts.files(), hosts.start(), own));
+      hosts = hosts.with(hosts.criu(), hosts.files(), hosts.start(), own);
+      checkRestartTime(hosts);
+      // The log must not overflow while it waits for its restart.
+      return launch.withHosts(hosts.restartsByItself() ? hosts.on(Upkeep.Storage.DISK) : hosts);
     }
+    checkRestartTime(hosts);
     if (isDataInFiles || flush != null || shutDown != null) {
       throw BadFile.whole(
           isDataInFiles ? "--data-in-files" : flush != null ? "--flush" : "--shut-down",
@@ -100,13 +114,29 @@ final class LastingOptions {
     return launch;
   }
 
+  private void checkRestartTime(HostOptions hosts) {
+    if (restartAt == null || restartAt.equals(OwnFiles.NEVER)) {
+      return;
+    }
+    if (!restartAt.matches("([01]\\d|2[0-3]):[0-5]\\d")) {
+      throw BadFile.whole(
+          "--restart-at " + restartAt, "is not a time of day", "write one such as 03:30, or never");
+    }
+    if (!hosts.restartsByItself()) {
+      throw BadFile.whole(
+          "--restart-at",
+          "needs a --server whose data is in files, in a fabric on disk",
+          "see docs/run/operate.md");
+    }
+  }
+
   private OwnFiles ownFiles(String server, boolean isDeclared) {
     String flushing = flush == null ? ShippedRecipes.beside(server, "flush") : flush;
     String ending = shutDown == null ? ShippedRecipes.beside(server, "shut-down") : shutDown;
     if (isDeclared && flushing == null && ending == null) {
       flushing = "true"; // The recipe's server writes its data by itself, and may have none.
     }
-    return new OwnFiles(isDataInFiles || isDeclared, flushing, ending);
+    return new OwnFiles(isDataInFiles || isDeclared, flushing, ending, restartAt);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.quorate.operations.agent.Watchdog;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.plan.DataPlan;
 import io.quorate.operations.server.ChangedFiles;
+import io.quorate.operations.service.AutomaticRestart;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.operations.service.ReplayWait;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -128,6 +129,7 @@ final class LiveUpVerb implements Callable<Integer> {
     console.complain(LiveFabrics.describeDatapath(live));
     LiveBuildOptions.nameIgnored(fabric, live.links(), launch, console);
     LiveBuildOptions.nameTooFewHosts(fabric, console);
+    AutomaticRestart.notice(launch.hosts()).ifPresent(console::complain);
     console
         .out()
         .print(

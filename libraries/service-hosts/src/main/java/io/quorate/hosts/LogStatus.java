@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param unchecked why the states of local hosts are not copied, each with its remedy; null from
  *     release 0.8.0
  * @param wrongClock names a large difference of the clocks, or is empty
+ * @param bytesSinceRestart the part of the log after the last restart from files; null from release
+ *     0.9.0
  */
 public record LogStatus(
     long bytes,
@@ -39,7 +41,8 @@ public record LogStatus(
     @Nullable RestartStatus restart,
     boolean savesFail,
     @Nullable List<String> unchecked,
-    String wrongClock) {
+    String wrongClock,
+    @Nullable Long bytesSinceRestart) {
   /**
    * True while the log accepts no request, because all servers are restarting from a copy of one
    * server's data files.

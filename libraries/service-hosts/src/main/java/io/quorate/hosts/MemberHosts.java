@@ -366,7 +366,8 @@ final class MemberHosts {
         restarts.status(),
         local.stream().anyMatch(HostSupervisor::hasFailedToSave),
         local.stream().map(HostSupervisor::doubt).filter(each -> !each.isEmpty()).toList(),
-        ClockReadings.warning(site, log.clock()));
+        ClockReadings.warning(site, log.clock()),
+        log.end() - Math.max(log.start(), log.base()));
   }
 
   private @Nullable Request haltedAt(HostSupervisor host) {

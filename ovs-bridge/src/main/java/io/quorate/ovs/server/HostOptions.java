@@ -84,6 +84,11 @@ public record HostOptions(
     return Boolean.TRUE.equals(tcp);
   }
 
+  /** True if the servers restart from their files when the log has become too long. */
+  public boolean restartsByItself() {
+    return ownFiles.holdData() && upkeep.isOnDisk() && !OwnFiles.NEVER.equals(ownFiles.restartAt());
+  }
+
   public HostOptions withStreams() {
     return new HostOptions(
         requestId,

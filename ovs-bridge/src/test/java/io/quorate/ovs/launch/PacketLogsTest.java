@@ -65,7 +65,8 @@ final class PacketLogsTest {
       boolean canReplay, HostStatus.State state, @Nullable List<String> unchecked) {
     List<HostStatus> hosts = List.of(new HostStatus("h", state, 1, 0, ""));
     LogStatus log =
-        new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, false, unchecked, "");
+        new LogStatus(
+            100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, false, unchecked, "", 100L);
     return new InstanceStatus(
         0,
         1,

@@ -10,9 +10,12 @@ import io.quorate.openflow.OpenFlowException;
 import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.StoredKeys;
 import io.quorate.operations.machine.AgentRequest;
+import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.operations.server.ChangedFiles;
 import io.quorate.operations.server.HeldServers;
+import io.quorate.operations.service.AutomaticRestart;
+import io.quorate.operations.service.RunningService;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.switchprocess.PeerRequest;
@@ -191,6 +194,8 @@ public final class Agent {
       try {
         pending.admit(() -> kept.built() != null);
         Thread.ofPlatform().daemon().name("options").start(this::storeOptions);
+        AutomaticRestart.notice(options.launch().hosts()).ifPresent(logger);
+        AutomaticRestart.start(options.launch().hosts(), this::service, logger);
         keepPart();
       } finally {
         stop();
@@ -202,6 +207,13 @@ public final class Agent {
     if (deletesData) {
       var _ = LiveFabric.down(files.runDirectory());
     }
+  }
+
+  private Optional<RunningService> service() {
+    return Optional.ofNullable(kept.built())
+        .map(each ->
+            new RunningService(
+                each.live(), new JoinedFabric(files.runDirectory()), options.launch()));
   }
 
   private void storeOptions() {
@@ -446,6 +458,8 @@ public final class Agent {
               HeldServers.ask(files.runDirectory(), step);
           case MachineRequest.Environment() -> new SharedEnvironment(options, peers).offer();
           case MachineRequest.Changes() -> pending.answer();
+          case MachineRequest.Versions() ->
+              new MachineRequest.Versions.Answer(ChangedFiles.in(files.runDirectory()).checksum());
           case MachineRequest.Origin() -> kept.origin();
           case MachineRequest.CanSucceed(Founding founding) -> canSucceed(founding);
           case MachineRequest.Succeed order -> succeed(order);

@@ -11,6 +11,7 @@ import io.quorate.operations.plan.DataPlan;
 import io.quorate.operations.server.FirstFiles;
 import io.quorate.operations.server.PreparedRestart;
 import io.quorate.operations.service.LiveFabrics;
+import io.quorate.operations.service.RestartLock;
 import io.quorate.operations.service.RunningService;
 import io.quorate.operations.service.ServiceRestart;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -155,7 +156,7 @@ public record LastingFabric(DataFolder data) {
       LiveFabric live, FabricProcesses processes, Consumer<String> logger) {
     LaunchOptions launch = LaunchOptions.of(live);
     ServiceRestart restart = new ServiceRestart(new RunningService(live, processes, launch));
-    try {
+    try (LiveFabric.RunLock _ = new RestartLock(live.runDirectory()).await()) {
       restart.setRoomFree(true);
       restart.order(RestartOrder.AT_NEXT_START, false, logger);
       UncheckedIo.run(

@@ -7,7 +7,9 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.WatchdogProcess;
+import io.quorate.operations.service.AutomaticRestart;
 import io.quorate.operations.service.LiveFabrics;
+import io.quorate.operations.service.RunningService;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.process.JavaCommand;
@@ -113,6 +115,10 @@ public final class Watchdog {
           DataFolder.of(directory)
               .map(data -> new Keeper(new Whole(data), Watchdog::log))
               .orElse(null);
+      AutomaticRestart.start(
+          orders.launch().hosts(),
+          () -> Optional.of(new RunningService(live, processes(), orders.launch())),
+          Watchdog::log);
       for (; Files.exists(directory); Wait.sleep(Keeper.ROUND_MS)) {
         if (keeper != null) {
           keep(keeper);

@@ -65,6 +65,11 @@ public sealed interface MachineRequest {
     public record Answer(@Nullable Long checksum) {}
   }
 
+  /** Asks for a checksum of the changed files that a restart would now give the servers. */
+  record Versions() implements MachineRequest {
+    public record Answer(long checksum) {}
+  }
+
   /** Refused if a {@link Succeed} with this founding would be; it changes nothing. */
   record CanSucceed(Founding founding) implements MachineRequest {}
 

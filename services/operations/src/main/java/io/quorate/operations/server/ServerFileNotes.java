@@ -63,6 +63,11 @@ public final class ServerFileNotes {
     return lines;
   }
 
+  /** The size of the largest folder of this machine's servers. */
+  public static long largestFolderBytes(Deployment live) {
+    return Ballast.largestFolderBytes(live);
+  }
+
   private static List<String> former(Deployment live, DataFiles files) {
     Holdings held;
     try {

@@ -33,6 +33,7 @@ public record JoinedStatus(JoinedFabric joined) {
       lines.addAll(joined.describe());
       if (Files.exists(RunFile.LAUNCH_OPTIONS.in(joined.runDirectory()))) {
         LiveFabric own = LiveFabric.open(joined.runDirectory());
+        lines.addAll(AutomaticRestart.describe(joined, own));
         lines.addAll(ServerFileNotes.of(own));
         lines.addAll(ServiceRescue.advice(joined, own));
       }

@@ -83,6 +83,7 @@ public final class LiveBackup {
   }
 
   private HostStatus copyBestHost(Path draft, Consumer<String> logger) throws IOException {
+    new RestartLock(live.runDirectory()).awaitRelease();
     HostComparison comparison = new HostComparison(service, logger);
     comparison.awaitEnoughHosts(Duration.ofDays(1));
     LogPause pause = pause();

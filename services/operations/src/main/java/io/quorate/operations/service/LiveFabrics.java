@@ -400,6 +400,7 @@ public final class LiveFabrics {
     List<String> lines = new ArrayList<>(new ControllerProcess(live).describe());
     if (live.fabric().hasPaxos()) {
       lines.addAll(processes(live).describe());
+      lines.addAll(AutomaticRestart.describe(processes(live), live));
       lines.addAll(ServerFileNotes.of(live));
       lines.addAll(ServiceRescue.advice(processes(live), live));
     }

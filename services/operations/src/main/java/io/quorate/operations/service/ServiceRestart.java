@@ -60,9 +60,18 @@ public record ServiceRestart(RunningService service) {
    */
   public void order(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
     requireDataInFiles();
+    if (order != RestartOrder.AT_NEXT_START) {
+      new RestartLock(service.live().runDirectory()).awaitRelease();
+    }
     restarting()
         .ifPresentOrElse(
-            source -> order(source, order), () -> compareAndOrder(order, acceptsLoss, logger));
+            source -> order(source, order),
+            () -> compareAndOrder(order, acceptsLoss, true, logger));
+  }
+
+  /** A restart that no operator has ordered, and that therefore accepts no loss. */
+  void shortenLog(boolean keepsFormerLog, Consumer<String> logger) {
+    compareAndOrder(RestartOrder.NOW, false, keepsFormerLog, logger);
   }
 
   /** The copy of a stop stays until the restart of that stop has succeeded. */
@@ -89,7 +98,8 @@ public record ServiceRestart(RunningService service) {
     }
   }
 
-  private void compareAndOrder(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
+  private void compareAndOrder(
+      RestartOrder order, boolean acceptsLoss, boolean keepsFormerLog, Consumer<String> logger) {
     HostComparison comparison = new HostComparison(service, logger);
     boolean isStop = order == RestartOrder.AT_NEXT_START;
     comparison.awaitEnoughHosts(isStop ? PATIENCE.multipliedBy(2) : Duration.ofDays(1));
@@ -109,7 +119,9 @@ public record ServiceRestart(RunningService service) {
         .filter(each -> service.memberOf(each).equals(source))
         .forEach(service::resync);
     awaitEndOfPause(source);
-    keepFormerLog(source, logger);
+    if (keepsFormerLog) {
+      keepFormerLog(source, logger);
+    }
     order(source, vote.doubt().isPresent() && !isStop ? RestartOrder.UNCHECKED : order);
   }
 
