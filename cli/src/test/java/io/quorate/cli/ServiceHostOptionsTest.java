@@ -23,6 +23,8 @@ final class ServiceHostOptionsTest {
           wan-three    | --criu=criu       | --criu: needs --server
           wan-three    | --no-deterministic | --no-deterministic: needs --server
           wan-three    | --data-in-files   | --data-in-files: needs --server
+          wan-three    | --restart-at=24:00 | is not a time of day
+          wan-three    | --restart-at=03:30 | needs a --server whose data is in files
           wan-three    | --foreground      | needs a fabric on disk
           wan-three-kv | --request-id=dns  | has no service hosts
           wan-three-kv | --tcp             | has no service hosts
