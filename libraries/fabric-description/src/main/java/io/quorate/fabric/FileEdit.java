@@ -210,7 +210,8 @@ final class FileEdit {
   }
 
   private static String letters(String key) {
-    return key.replaceAll("[\\s_-]", "").toLowerCase(Locale.ROOT);
+    // As in Entry, "true" is the key "on" after YAML 1.1.
+    return key.equals("true") ? "on" : key.replaceAll("[\\s_-]", "").toLowerCase(Locale.ROOT);
   }
 
   private BadFile bad(String problem, String remedy) {

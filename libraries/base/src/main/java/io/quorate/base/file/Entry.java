@@ -209,7 +209,8 @@ public final class Entry {
     if (known.contains(written)) {
       return Optional.of(written);
     }
-    String spelling = spelling(written);
+    // A program that follows YAML 1.1, as PyYAML does, loads the key "on" and saves it as "true".
+    String spelling = written.equals("true") ? "on" : spelling(written);
     return known.stream().filter(each -> spelling(each).equals(spelling)).findFirst();
   }
 

@@ -128,6 +128,13 @@ public final class YamlFile {
         e.getContext() == null || e.getContext().isEmpty() ? "" : e.getContext() + ", ";
     String what = "not YAML: " + context + (e.getProblem() == null ? "" : e.getProblem());
     String remedy = "check indentation, colons, brackets and quotes here and just above";
+    List<String> lines = file.text().lines().toList();
+    for (int at = 0; at < lines.size(); at++) {
+      if (lines.get(at).startsWith("```")) {
+        return BadFile.at(
+            file.name(), at + 1, 1, "a Markdown code fence", "keep only the text inside it");
+      }
+    }
     if (what.contains("(TAB)")) {
       return BadFile.at(file.name(), line, column, "a tab in the indentation", "use spaces");
     }
