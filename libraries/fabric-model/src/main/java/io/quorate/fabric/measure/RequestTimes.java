@@ -10,12 +10,12 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.client.OfferedRate;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** When each request to one service was planned, was sent and ended. */
@@ -23,8 +23,6 @@ final class RequestTimes {
 
   /** The end of a request that was open when the run ended. */
   static final long NEVER = Long.MAX_VALUE;
-
-  private static final Pattern ERROR = Pattern.compile("error($|[ :])");
 
   /**
    * @param host the place of the process's host among the client hosts
@@ -67,6 +65,9 @@ final class RequestTimes {
   /** By operation; empty in a closed loop. */
   private final long[] plannedNs;
 
+  /** The operations whose answers are errors. */
+  private final BitSet errors = new BitSet();
+
   RequestTimes(Load load, int service) {
     this.load = load;
     this.service = service;
@@ -80,6 +81,10 @@ final class RequestTimes {
                 .toList();
     this.plannedNs = new long[load.isOpenLoop() ? history.size() : 0];
     var _ = plan();
+    for (int id = 0; id < history.size(); id++) {
+      String answer = answer(id);
+      errors.set(id, answer != null && ErrorReplies.isError(history.call(id), answer));
+    }
   }
 
   /** Fills in the planned times, and returns what is left of each host's schedule. */
@@ -134,21 +139,18 @@ final class RequestTimes {
               each.returnedNs() == Event.NO_TIME ? NEVER : each.returnedNs(),
               outcome,
               isAnswered,
-              isAnswered ? refusal(id, each.call()) : null));
+              isAnswered && errors.get(id) ? answer(id) : null));
     }
   }
 
   /** A call with a key has a stored value as its output, and any other has the whole answer. */
-  private @Nullable String refusal(int id, Call call) {
+  private @Nullable String answer(int id) {
+    Call call = history.call(id);
     Object answer =
         call.outcome() == Outcome.FAIL
             ? history.errorOf(id)
             : call.key() == null ? call.output() : null;
-    return answer instanceof String text
-            && text.startsWith("error")
-            && ERROR.matcher(text).lookingAt()
-        ? text
-        : null;
+    return answer instanceof String text ? text : null;
   }
 
   /** Visits the planned times before {@code untilNs} of the requests that were never sent. */

@@ -102,6 +102,24 @@ public record ScriptLine(String body, List<Mark> marks) {
     return text + (bytes.length > bytesMax ? "..." : "");
   }
 
+  /** Reverses {@link #escaped}, with a character for each byte. All other text stays as it is. */
+  public static String unescaped(String text) {
+    return ESCAPE
+        .matcher(text)
+        .replaceAll(escape ->
+            switch (text.charAt(escape.start() + 1)) {
+              case 'x' ->
+                  Matcher.quoteReplacement(
+                      Character.toString(
+                          HexFormat.fromHexDigits(text, escape.end() - 2, escape.end())));
+              case 'r' -> "\r";
+              case 'n' -> "\n";
+              case 't' -> "\t";
+              case 'c' -> "";
+              default -> Matcher.quoteReplacement("\\");
+            });
+  }
+
   /** What the client sends. TCP adds a newline, unless the body ends with the escape n or c. */
   public byte[] bytes(boolean isTcp) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();

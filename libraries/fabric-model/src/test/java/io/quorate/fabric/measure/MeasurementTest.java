@@ -145,6 +145,19 @@ class MeasurementTest {
   }
 
   @Test
+  void theErrorOfARealServerIsARefusal() {
+    history.invoke(0, "send", "INCR n", 100 * MS);
+    history.ok(0, ":1\\r\\n", 110 * MS);
+    history.invoke(0, "send", "HSETT h f v", 200 * MS);
+    history.ok(0, "-ERR unknown command\\r\\n", 210 * MS);
+
+    Measurement all = measured(Workload.DEFAULT, 0L);
+
+    assertThat(all.refused()).isEqualTo(1);
+    assertThat(all.answersOverTime()).containsExactly(1L, 0L);
+  }
+
+  @Test
   void nothingToMeasureGivesNoFigures() {
     request(0, MS);
 
