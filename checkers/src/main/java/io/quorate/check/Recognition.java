@@ -8,9 +8,11 @@ import io.quorate.check.model.Models;
 import io.quorate.check.model.Role;
 import io.quorate.check.txn.Workload;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Infers the model or workload of a history from its calls. */
@@ -32,6 +34,26 @@ public final class Recognition {
     return Interpretations.byKeys(history).stream()
         .flatMap(each -> ofOne(each).stream())
         .distinct()
+        .toList();
+  }
+
+  /**
+   * For a history that no model supports, returns a call that the closest model lacks. Transactions
+   * are named last, because they may belong to a workload.
+   */
+  public static Call oddCall(History history) {
+    return Models.names().stream()
+        .map(name -> foreignCalls(Models.named(name), history))
+        .min(Comparator.comparingInt(List::size))
+        .flatMap(calls -> calls.stream().min(Comparator.comparing(call -> call.f().equals("txn"))))
+        .orElseThrow();
+  }
+
+  /** Has one call for each operation. */
+  private static List<Call> foreignCalls(Model<?> model, History history) {
+    return IntStream.range(0, history.size())
+        .mapToObj(history::call)
+        .filter(call -> model.role(call) == Role.FOREIGN)
         .toList();
   }
 

@@ -43,9 +43,15 @@ final class CheckReport {
       out.printJson(json(file, result, elapsedNs));
     } else if (table) {
       addRow(file, result, elapsedNs);
-    } else if (result.engine().equals(SavedVerdict.ENGINE)) {
-      out.print(name(file) + ": " + explanation(result) + "\n");
     } else if (!result.isUnusable()) {
+      addText(file, result, elapsedNs);
+    }
+  }
+
+  private void addText(Path file, CheckResult result, long elapsedNs) {
+    if (!result.isChecked() || result.engine().equals(SavedVerdict.ENGINE)) {
+      out.print(name(file) + ": " + explanation(result) + "\n");
+    } else {
       String operations =
           result.operations() == 1 ? "1 operation" : result.operations() + " operations";
       out.print(

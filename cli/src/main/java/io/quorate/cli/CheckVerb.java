@@ -26,6 +26,7 @@ final class CheckVerb implements Callable<Integer> {
   private List<Path> named = List.of();
   private final CheckOptions options = new CheckOptions();
   private boolean json;
+  private boolean joins;
   private boolean knossos;
   private @Nullable Path page;
   private @Nullable String classPath;
@@ -41,7 +42,8 @@ final class CheckVerb implements Callable<Integer> {
     spec.usageMessage()
         .description(
             "Checks histories from Jepsen, Knossos (EDN, JSON or Jepsen's console log) and"
-                + " Quorate's own runs, each separately. The exit code is 2 if any history is"
+                + " Quorate's own runs. Each file is one history, unless --join is given."
+                + " The exit code is 2 if any history is"
                 + " unusable, otherwise 1 if any is invalid, otherwise 3 if any could not be"
                 + " decided.")
         .footer(
@@ -63,6 +65,12 @@ final class CheckVerb implements Callable<Integer> {
         .addOption(
             DeclaredOptions.flag(
                 "--json", "Print one line of JSON for each history.", given -> json = given))
+        .addOption(
+            DeclaredOptions.flag(
+                "--join",
+                "Check all files as one history, such as a log for each client. Their times must"
+                    + " come from one clock.",
+                given -> joins = given))
         .addOption(
             DeclaredOptions.flag(
                 KnossosOption.NAME, KnossosOption.DESCRIPTION, given -> knossos = given))
@@ -93,16 +101,21 @@ final class CheckVerb implements Callable<Integer> {
       throw BadFile.whole(
           TrialClasses.OPTION, "takes the model from the trial", "leave out --model");
     }
-    List<Path> files = HistoryFiles.of(named, console.home());
+    List<Path> found = HistoryFiles.of(named, console.home());
+    List<Path> logs = joins ? logs(found) : List.of();
+    List<Path> files = joins ? List.of(nameOfJoined(logs)) : found;
     requireOne(files);
-    requireHarmless(files);
+    requireHarmless(found);
+    if (files.size() > 1) {
+      check.survey(files);
+    }
     CheckReport report = new CheckReport(console.out(), json, files);
     int worst = ExitCode.FINE;
     try (CheckProgress progress = new CheckProgress(console, json ? 0 : files.size())) {
       for (Path file : files) {
         progress.begin(file);
         long beganNs = System.nanoTime();
-        CheckResult result = check.of(file, knossos);
+        CheckResult result = joins ? check.ofJoined(file, logs, knossos) : check.of(file, knossos);
         long elapsedNs = System.nanoTime() - beganNs;
         progress.end();
         if (result.isUnusable()) {
@@ -115,6 +128,18 @@ final class CheckVerb implements Callable<Integer> {
     }
     report.end();
     return worst;
+  }
+
+  private static List<Path> logs(List<Path> files) {
+    return files.stream()
+        .map(each -> each.equals(HistoryFiles.STANDARD_INPUT) ? Path.of("/dev/stdin") : each)
+        .distinct()
+        .toList();
+  }
+
+  private static Path nameOfJoined(List<Path> logs) {
+    int more = logs.size() - 1;
+    return more == 0 ? logs.getFirst() : Path.of(logs.getFirst() + " and " + more + " more");
   }
 
   private static void requireSecondEngine(CheckSettings settings) {

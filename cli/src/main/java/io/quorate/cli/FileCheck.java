@@ -8,6 +8,8 @@ import io.quorate.check.command.CheckResult;
 import io.quorate.check.command.CheckResult.Status;
 import io.quorate.check.command.CheckSettings;
 import io.quorate.check.command.HistoryCheck;
+import io.quorate.check.command.SplitHistories;
+import io.quorate.check.history.ClientLog;
 import io.quorate.check.history.Declaration;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryReader;
@@ -21,7 +23,13 @@ import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.ScenarioModels;
 import io.quorate.fabric.verdict.DeclaredModels;
 import io.quorate.fabric.verdict.SecondOpinion;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +38,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileCheck {
 
+  /** Beyond so many operations, histories are read a second time instead of being kept. */
+  private static final int KEPT_OPERATIONS_MAX = 1_000_000;
+
   private final CheckSettings settings;
   private final @Nullable String classPath;
+
+  /** The files that {@link #survey} has read. A supplier throws if its file was malformed. */
+  private final Map<Path, Supplier<History>> kept = new HashMap<>();
+
+  private Map<Path, String> parts = Map.of();
 
   /**
    * Prepares the check of a history file. Throws {@link BadFile} if the command-line options do not
@@ -47,11 +63,57 @@ final class FileCheck {
     }
   }
 
+  /** Finds out which of the files to be checked are only parts of a history. */
+  void survey(List<Path> files) {
+    SplitHistories split = new SplitHistories();
+    long operations = 0;
+    for (Path file : new LinkedHashSet<>(files)) {
+      if (file.equals(HistoryFiles.STANDARD_INPUT) || isOfRun(file)) {
+        continue;
+      }
+      try {
+        ClientLog log = HistoryReader.readLog(file, settings.answers(), settings.fields());
+        if (Declaration.modelOf(log.history()) == null) {
+          split.add(file, log);
+        }
+        operations += log.history().size();
+        if (operations <= KEPT_OPERATIONS_MAX || !Files.isRegularFile(file)) {
+          kept.put(file, log::history);
+        }
+      } catch (MalformedHistory e) {
+        kept.put(
+            file,
+            () -> {
+              throw e;
+            });
+      }
+    }
+    parts = split.parts();
+  }
+
   CheckResult of(Path file, boolean asksKnossos) {
-    try {
+    return orUnusable(() -> {
+      if (parts.containsKey(file)) {
+        return CheckResult.unchecked(read(file), parts.get(file));
+      }
       CheckResult empty =
           isOfRun(file) && SavedRun.hasNoRequests(file) ? SavedVerdict.of(file) : null;
       return empty == null ? check(file, read(file), asksKnossos) : empty;
+    });
+  }
+
+  /** Checks the files as one history, which messages call {@code name}. */
+  CheckResult ofJoined(Path name, List<Path> files, boolean asksKnossos) {
+    return orUnusable(() ->
+        check(
+            name,
+            HistoryReader.readJoined(name.toString(), files, settings.answers(), settings.fields()),
+            asksKnossos));
+  }
+
+  private static CheckResult orUnusable(Supplier<CheckResult> check) {
+    try {
+      return check.get();
     } catch (CannotCheck e) {
       return CheckResult.unusable(badFile(e).getMessage());
     } catch (BadFile | MalformedHistory e) {
@@ -60,6 +122,10 @@ final class FileCheck {
   }
 
   private History read(Path file) {
+    Supplier<History> surveyed = kept.remove(file);
+    if (surveyed != null) {
+      return surveyed.get();
+    }
     if (file.equals(HistoryFiles.STANDARD_INPUT)) {
       return HistoryReader.read(
           file.toString(), System.in, Keying.DETECT, settings.answers(), settings.fields());
@@ -80,7 +146,7 @@ final class FileCheck {
       return withoutModel(file, history, asksKnossos || settings.engine() == Engine.KNOSSOS);
     }
     CheckResult result = new HistoryCheck(chosen).check(file.toString(), history);
-    if (!asksKnossos || result.isUnusable()) {
+    if (!asksKnossos || !result.isChecked()) {
       return result;
     }
     try {

@@ -126,8 +126,7 @@ final class BadInputTest {
           check @none.edn                                     | none.edn: no such file
           check @taken                                        | taken: is a directory with no file
           check @history.edn                                  | history.edn:1:
-          check @queue.edn                                    | its calls fit several models: fifo-queue, unordered-queue
-          check @strange.edn                                  | strange.edn: no model supports all of its calls
+          check @strange.edn                                  | strange.edn: no model supports all of its calls: "dance" on line 1
           check @queue.edn @strange.edn --html @page.html     | a page shows one history, but there are 2
           check @read.edn --html @none/page.html              | page.html: cannot be written:
           check @queue.edn --level serial                     | --level serial: no such level

@@ -52,6 +52,21 @@ final class CheckAmbiguityTest {
           2 | another key       | put [:p 1]; put [:q 1]; delete :p > :q; get :q > 1
           2 | other keys        | write {:p 1 :q 1}; read [:p :q] > {:r nil}
           1 | with [key nil]    | write [:p 1]; write [:q 2]; read nil > [:p 1]
+          3 | --initial '""'    | get [1 nil] > [1 ""]; append [1 "x"]; get [1 nil] > [1 "x"]
+          3 | --initial '""'    | put [1 "x"]; delete 1; get [1 nil] > [1 ""]
+          1 | "" or nil         | get [1 nil] > [1 ""]; put [1 "x"]; get [1 nil] > [1 ""]
+          3 | --initial 0       | cas [0 1]; write 0; read nil > 0
+          3 | --initial 5       | read nil > 5; write 5
+          3 | {1 7, 2 8}        | get [1 nil] > [1 7]; put [3 8]; get [2 nil] > [2 8]; get [3 nil] > [3 8]
+          3 | --initial 9       | read nil > 9; add 1; read nil > 10
+          3 | --initial 9       | txn [[:read :x nil]] > [[:read :x 9]]; txn [[:write :x 1]]
+          1 | not linearizable  | write 1; read nil > 666
+          1 | not linearizable  | add 5; read nil > 0; add 1
+          1 | not linearizable  | append [1 "x"]; get [1 nil] > [1 "xx"]
+          3 | choose one with   | enqueue 1; dequeue nil > 1
+          2 | "reconnect" on line 3 | write 5; reconnect nil; read nil > 5
+          2 | "reconnect" on line 3 | txn [[:append 1 1]]; reconnect nil
+          2 | "scan" on line 1  | scan nil; push 1; pop nil > 1
           1 | --initial '"no"'  | append [1 "o"]; append [1 "n"]; get [1 nil] > [1 "noon"]
           1 | {1 "p", 2 "q"}    | append [1 "x"]; get [1 nil] > [1 "px"]; get [2 nil] > [2 "q"]
           1 | pn-counter        | add 4; read nil > 0; read nil > 4

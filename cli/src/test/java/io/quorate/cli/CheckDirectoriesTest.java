@@ -27,7 +27,7 @@ final class CheckDirectoriesTest {
       Files.writeString(temp.resolve(name), "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t4\n");
     }
     assertThat(below(temp)).containsExactly(checked.split(" ", -1));
-    assertThat(Invocation.of("check", temp, "--model", "register").exitCode())
+    assertThat(Invocation.of("check", temp, "--model", "register", "--initial", "nil").exitCode())
         .isEqualTo(ExitCode.VIOLATION);
   }
 

@@ -28,7 +28,9 @@ final class CheckInitialValuesTest {
     assertThat(exitCode("check", history, "--model", "register", "--initial", 7)).isZero();
     assertThat(exitCode("check", history, "--model", "register", "--initial", "8"))
         .isEqualTo(ExitCode.VIOLATION);
-    assertThat(exitCode("check", history, "--model", "register")).isEqualTo(ExitCode.VIOLATION);
+    assertThat(exitCode("check", history, "--model", "register")).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(exitCode("check", history, "--model", "register", "--initial", "nil"))
+        .isEqualTo(ExitCode.VIOLATION);
   }
 
   @Test

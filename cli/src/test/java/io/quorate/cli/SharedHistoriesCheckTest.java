@@ -86,6 +86,20 @@ final class SharedHistoriesCheckTest {
     softly.assertAll();
   }
 
+  @Tag("long")
+  @Test
+  void withoutOptionsNoFileGetsTheOppositeVerdict() throws IOException {
+    SoftAssertions softly = new SoftAssertions();
+    for (Row row : rows()) {
+      Invocation check = Invocation.of("check", row.file());
+      softly
+          .assertThat(check.exitCode())
+          .as("%s\n%s%s", row, check.out(), check.err())
+          .isIn(row.isGood() ? ExitCode.FINE : ExitCode.VIOLATION, ExitCode.UNKNOWN);
+    }
+    softly.assertAll();
+  }
+
   private static List<Row> rows() throws IOException {
     Path folder = Invocation.ROOT.resolve("../shared/histories").normalize();
     Path table = folder.resolve("README.md");

@@ -60,6 +60,25 @@ public record CheckResult(
         "unusable", "-", 0, "-", reason, Status.UNUSABLE, false, Map.of(), (file, title) -> {});
   }
 
+  /** The result for a history that was read, but is too ambiguous to be checked. */
+  public static CheckResult unchecked(History history, String reason) {
+    return new CheckResult(
+        "unknown",
+        "-",
+        history.size(),
+        "-",
+        "unknown: " + reason,
+        Status.UNKNOWN,
+        false,
+        Map.of(),
+        (file, title) -> {});
+  }
+
+  /** Whether an engine has looked at the history. */
+  public boolean isChecked() {
+    return !engine.equals("-");
+  }
+
   /**
    * Returns a copy of this check result with the given status. The copy has one more line in its
    * explanation, and one more key in its JSON output.

@@ -45,7 +45,15 @@ public final class HistoryCheck {
    */
   public CheckResult check(String file, History history) {
     try {
-      String model = models.nameFor(history, file);
+      List<String> names = models.namesFor(history, file);
+      if (names.size() > 1) {
+        return CheckResult.unchecked(
+            history,
+            "its calls fit several models: "
+                + String.join(", ", names)
+                + "; choose one with --model");
+      }
+      String model = names.getFirst();
       CheckResult result = checkInBothOrders(file, history, model);
       if (model.equals("mutex") && result.status() == Status.INVALID) {
         requireOneLock(file, history);

@@ -2,11 +2,16 @@ package io.quorate.check.command;
 
 import io.quorate.check.Answer;
 import io.quorate.check.Assumption;
+import io.quorate.check.Checker;
 import io.quorate.check.Engine;
+import io.quorate.check.history.Call;
+import io.quorate.check.history.Declaration;
 import io.quorate.check.history.History;
+import io.quorate.check.history.Interpretations;
 import io.quorate.check.history.Outcome;
 import io.quorate.check.judge.HistoryJudge;
 import io.quorate.check.model.Model;
+import io.quorate.check.model.Models;
 import io.quorate.check.report.FailingStretch;
 import io.quorate.check.txn.AnomalyKind;
 import io.quorate.check.txn.Judgement;
@@ -15,11 +20,13 @@ import io.quorate.check.txn.Terms;
 import io.quorate.check.txn.Transactions;
 import io.quorate.check.txn.Workload;
 import io.quorate.check.verdict.Budget;
+import io.quorate.check.verdict.Exhaustion;
 import io.quorate.check.verdict.Verdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a history against one model or workload, and explains a violation within the budget. */
@@ -49,12 +56,63 @@ final class ModelCheck {
     if (!(answer.verdict() instanceof Verdict.Invalid invalid)) {
       return CheckResult.ofModel(history, name, model, answer, null, null);
     }
+    CheckResult other = withLikelyStart(history, name, budget.since(beganNs));
+    if (other != null) {
+      return other;
+    }
     String hint =
         settings.ownModel() != null
             ? null
             : hint(history, name, model, half(budget.since(beganNs)));
     FailingStretch stretch = FailingStretch.of(history, model, invalid, budget.since(beganNs));
     return CheckResult.ofModel(history, name, model, answer, stretch, hint);
+  }
+
+  /**
+   * Checks a history that fails if it starts as nil with the initial values that it suggests.
+   * Returns null if the first violation stands. The keys of Quorate's own runs do start as nil.
+   */
+  private @Nullable CheckResult withLikelyStart(History history, String name, Budget budget) {
+    if (settings.initial() != null
+        || settings.ownModel() != null
+        || Declaration.modelOf(history) != null) {
+      return null;
+    }
+    long beganNs = budget.clockNs().getAsLong();
+    Supplier<@Nullable CheckResult> violation = () -> null;
+    for (Object initial : LikelyStarts.of(Interpretations.withoutSentinels(history), name)) {
+      Model<?> model = Models.named(name, initial, settings.readingOrDefault());
+      Answer assumed = Checker.judge(history, model, settings.engine(), budget.since(beganNs));
+      if (!(assumed.verdict() instanceof Verdict.Invalid invalid)) {
+        return CheckResult.ofModel(history, name, model, unknown(assumed, initial), null, null);
+      }
+      // With nil, the explanation would blame the first read of "", and not the real fault.
+      if (initial.equals("") && history.calls().stream().noneMatch(ModelCheck::readsNil)) {
+        Answer answer =
+            new Answer(invalid, assumed.engine(), "it fails whether it began with \"\" or nil");
+        violation =
+            () -> {
+              var stretch = FailingStretch.of(history, model, invalid, budget.since(beganNs));
+              return CheckResult.ofModel(history, name, model, answer, stretch, null);
+            };
+      }
+    }
+    return violation.get();
+  }
+
+  private static Answer unknown(Answer assumed, Object initial) {
+    return assumed.verdict() instanceof Verdict.Valid valid
+        ? new Answer(
+            new Verdict.Unknown(Exhaustion.UNSUITED, null, valid.effort()),
+            assumed.engine(),
+            OptionHint.of(new Assumption(initial, false)))
+        : new Answer(assumed.verdict(), assumed.engine(), OptionHint.ofUndecided(initial));
+  }
+
+  private static boolean readsNil(Call call) {
+    return call.outcome() == Outcome.OK
+        && call.output() == null
+        && (call.f().equals("get") || call.f().equals("read"));
   }
 
   /** Every model accepts such a history, so a system that answers nothing would pass. */

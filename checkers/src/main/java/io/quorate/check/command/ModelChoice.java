@@ -1,6 +1,8 @@
 package io.quorate.check.command;
 
+import io.quorate.base.text.Printable;
 import io.quorate.check.Recognition;
+import io.quorate.check.history.Call;
 import io.quorate.check.history.Edn;
 import io.quorate.check.history.History;
 import io.quorate.check.model.ByKey;
@@ -31,25 +33,26 @@ final class ModelChoice {
     }
   }
 
-  /** Returns the model that the user named, or else the only one that has all the calls. */
-  String nameFor(History history, String file) {
+  /** Returns the model that the user named, or else those that have all the calls. */
+  List<String> namesFor(History history, String file) {
     String named = settings.model();
     if (named != null) {
-      return Maelstrom.model(named);
+      return List.of(Maelstrom.model(named));
     }
     List<String> names = Recognition.of(history);
     if (names.isEmpty()) {
-      throw new CannotCheck(
-          file, "no model supports all of its calls", "see docs/test/checkers.md for models");
-    }
-    if (names.size() > 1) {
+      Call odd = Recognition.oddCall(history);
       throw new CannotCheck(
           file,
-          "its calls fit several models: " + String.join(", ", names),
-          "choose one with --model");
+          String.format(
+              "no model supports all of its calls: %s on line %s does not fit",
+              Printable.quoted(odd.f()), history.lineOfInvocation(odd)),
+          "see docs/test/checkers.md for the calls of each model");
     }
-    requireOptionsFit(names.getFirst(), ", the model of " + file);
-    return names.getFirst();
+    if (names.size() == 1) {
+      requireOptionsFit(names.getFirst(), ", the model of " + file);
+    }
+    return names;
   }
 
   private void requireOptionsFit(String model, String why) {

@@ -22,6 +22,15 @@ final class OptionHint {
         what, isLong ? " with a map from keys to values" : " " + ShellWord.of(text));
   }
 
+  /** For an initial value with which the check has no verdict. */
+  static String ofUndecided(Object initial) {
+    String text = Edn.print(initial);
+    return String.format(
+        "it may have begun with %s, and that check has no verdict: pass --initial %s or --initial"
+            + " nil",
+        text, ShellWord.of(text));
+  }
+
   static String of(Assumption assumption) {
     List<String> options = new ArrayList<>();
     List<String> meanings = new ArrayList<>();

@@ -119,6 +119,14 @@ final class EventSequence {
     }
   }
 
+  /** Returns all events in the order of their indexes or lines. */
+  List<SourceEvent> inOrder() {
+    if (waiting != null) {
+      appendInOrder(waiting, true);
+    }
+    return taken().inOrder();
+  }
+
   History history(boolean namesProcesses, boolean timeTies) {
     if (waiting != null) {
       appendInOrder(waiting, namesProcesses);

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,10 @@ public final class EventSink {
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?[0-9]++(?:[./][0-9]*+)?(?:[eE][+-]?[0-9]++)?[MN]?");
 
-  private final String file;
+  /** The name of the whole history, and that of the file which is being parsed. */
+  private final String name;
+
+  private String file;
   private final AnswerRules answers;
   private final FieldRules fields;
   private final Set<String> names = new HashSet<>();
@@ -37,27 +41,63 @@ public final class EventSink {
 
   private boolean namesProcesses;
 
-  private final EventSequence events;
+  /** The clients as the file names them. */
+  private final Set<Object> clients = new HashSet<>();
+
+  private final JoinedLogs logs = new JoinedLogs();
+  private EventSequence events;
   private final Times times;
   private final DeclaredFields declared;
 
   public EventSink(String file, AnswerRules answers, FieldRules fields) {
+    this.name = file;
     this.file = file;
     this.answers = answers;
     this.fields = fields;
     this.structs = new Structs(fields, file);
     this.events = new EventSequence(file);
     this.declared = new DeclaredFields(file);
-    this.times = new Times(events::replaceTimes);
+    this.times = new Times(this::replaceTimes);
+  }
+
+  private void replaceTimes(LongUnaryOperator correction) {
+    if (logs.isEmpty()) {
+      events.replaceTimes(correction);
+    } else {
+      logs.replaceTimes(correction);
+    }
+  }
+
+  /** Begins one of several logs whose events are to be merged by their times. */
+  public void beginLog(String log) {
+    file = log;
+    events = logs.begin(log);
+  }
+
+  /** Ends the last of these logs. */
+  public void endLogs() {
+    file = name;
+    events = new EventSequence(name);
+    if (!declared.isEmpty()) {
+      throw new MalformedHistory(name, 0, "the history of a run is complete; check it alone");
+    }
+  }
+
+  /** The numbers and names of the clients; empty if the file gives none. */
+  public Set<Object> clients() {
+    return clients;
   }
 
   public RawEvent newRawEvent() {
     return new RawEvent(fields);
   }
 
-  /** Whether no field is renamed, so that a parser may pass complete events. */
+  /**
+   * Whether no field is renamed and no process renumbered, so that a parser may pass complete
+   * events.
+   */
   public boolean hasUsualFields() {
-    return fields.isEmpty();
+    return fields.isEmpty() && logs.isEmpty();
   }
 
   public String file() {
@@ -96,6 +136,9 @@ public final class EventSink {
     declared.take(raw);
     raw.process = Dialect.process(raw.process);
     raw.timeNs = Dialect.time(raw.timeNs);
+    if (raw.process != null && (raw.process instanceof Long || raw.began != null)) {
+      clients.add(raw.process);
+    }
     boolean isAlone =
         events.isInOrder() && !(raw.process instanceof Long && events.isPending(process(raw)));
     if (raw.isWhole() || (isAlone && raw.endsWhole())) {
@@ -180,6 +223,7 @@ public final class EventSink {
   /** Takes an event that has only standard fields and needs no interpretation. */
   public void accept(Event event, long line) {
     namesProcesses = true;
+    clients.add((long) event.process());
     events.take(new SourceEvent(null, Copies.withTime(event, times.toNs(event.timeNs())), line));
   }
 
@@ -199,9 +243,9 @@ public final class EventSink {
   History history() {
     structs.requireClear();
     records.requireEnds(file);
-    List<SourceEvent> ofRecords = records.events();
-    ofRecords.forEach(events::take);
-    boolean timeTies = TimeTies.existIn(ofRecords.stream().map(SourceEvent::event).toList());
+    List<SourceEvent> byTime = logs.isEmpty() ? records.events() : logs.byTime(records.events());
+    byTime.forEach(events::take);
+    boolean timeTies = TimeTies.existIn(byTime.stream().map(SourceEvent::event).toList());
     History read = events.history(namesProcesses, timeTies);
     fields.requireIn(names, file);
     if (!unknown.isEmpty()) {
@@ -262,6 +306,13 @@ public final class EventSink {
   }
 
   private EventType type(RawEvent raw) {
+    if (raw.type == null && raw.began != null) {
+      throw new MalformedHistory(
+          file,
+          raw.line,
+          "an operation with no op; name its function in that field, such as read, or name the"
+              + " field with --field, such as --field verb=f");
+    }
     EventType type = raw.type == null ? null : EventType.ofWord(Dialect.type(word(raw.type)));
     if (type == null) {
       String what = raw.type == null ? "no type" : "type " + Edn.print(raw.type);
@@ -314,7 +365,7 @@ public final class EventSink {
       throw new MalformedHistory(
           file, raw.line, "process " + process + " does not fit 32 bits; renumber the processes");
     }
-    return (int) process;
+    return logs.isEmpty() ? (int) process : logs.process((int) process);
   }
 
   private long position(RawEvent raw) {

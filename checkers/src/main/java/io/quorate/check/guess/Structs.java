@@ -3,9 +3,14 @@ package io.quorate.check.guess;
 import io.quorate.check.history.Edn;
 import io.quorate.check.history.Keyword;
 import io.quorate.check.history.MalformedHistory;
+import io.quorate.check.history.Outcome;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +22,28 @@ final class Structs {
   /** A success flag and the line where it was first false; 0 once it has been true. */
   private record Refusal(String flag, long line) {}
 
+  /** What a reply may have beside the value that it leaves out. */
+  private static final Set<EventField> BESIDE_VALUE =
+      EnumSet.of(
+          EventField.KEY,
+          EventField.ERROR,
+          EventField.CAUSE,
+          EventField.SUCCESS,
+          EventField.FOUND,
+          EventField.STATUS);
+
   private final FieldRules mapping;
   private final String file;
   private final Map<String, Refusal> refusals = new LinkedHashMap<>();
+
+  /** The members of each map that was written. A read that returns such a map returns a value. */
+  private final Set<Set<?>> storedMembers = new HashSet<>();
+
+  /** The first line of each kind of reply that reports success and has no value. */
+  private final Map<Set<?>, Long> omissions = new LinkedHashMap<>();
+
+  private boolean writesEmpty;
+  private boolean readsEmpty;
 
   Structs(FieldRules mapping, String file) {
     this.mapping = mapping;
@@ -43,9 +67,20 @@ final class Structs {
       if (isUnfolded && !UnknownFields.takesValue(f) && isEmpty(raw.of(EventField.VALUE))) {
         raw.put(EventField.VALUE, null);
       }
+      if (UnknownFields.takesValue(f)) {
+        Stream.of(EventField.VALUE, EventField.CONTENT, EventField.ARGUMENT)
+            .forEach(field -> written(raw.of(field)));
+      }
       if (raw.of(EventField.ANSWER) instanceof Map<?, ?> returned) {
         answer(raw, f, returned);
       }
+    }
+  }
+
+  private void written(@Nullable Object value) {
+    writesEmpty |= value != null && isEmpty(value);
+    if (value instanceof Map<?, ?> map) {
+      storedMembers.add(map.keySet());
     }
   }
 
@@ -116,10 +151,16 @@ final class Structs {
       }
     }
     if (Functions.returnsValue(f) && !parts.containsKey(EventField.VALUE)) {
-      return;
+      if (!BESIDE_VALUE.containsAll(parts.keySet()) || storedMembers.contains(returned.keySet())) {
+        return;
+      }
+      if (reportsSuccess(parts)) {
+        omissions.putIfAbsent(returned.keySet(), raw.line);
+      }
     }
     Object value = parts.remove(EventField.VALUE);
     boolean empty = isEmpty(value);
+    readsEmpty |= empty && value != null && Functions.returnsValue(f);
     if (flag != null && empty) {
       flagged(raw, f, flag, ReplyKind.denies(parts.get(EventField.SUCCESS)));
     }
@@ -130,6 +171,12 @@ final class Structs {
         raw.put(field, part);
       }
     });
+  }
+
+  private static boolean reportsSuccess(Map<EventField, @Nullable Object> parts) {
+    return !Boolean.FALSE.equals(parts.get(EventField.FOUND))
+        && StatusFields.isNone(parts.get(EventField.ERROR))
+        && StatusFields.ofStatus(parts.get(EventField.STATUS)) == Outcome.OK;
   }
 
   /** A false flag in an empty struct may mean failure, not found, or an unused field. */
@@ -153,8 +200,21 @@ final class Structs {
     }
   }
 
-  /** Rejects a flag that is false for every update of one function: it may just be unused. */
+  /**
+   * Rejects a flag that is false for every update of one function: it may just be unused. Also
+   * rejects a reply without a value if it may stand for a written value, since Go's {@code
+   * omitempty} leaves out 0 and "" too.
+   */
   void requireClear() {
+    omissions.forEach((members, line) -> {
+      if ((writesEmpty && !readsEmpty) || storedMembers.contains(members)) {
+        throw new MalformedHistory(
+            file,
+            line,
+            "a reply without a value may mean nil or a value that was written, such as 0 or \"\";"
+                + " give each reply to a read a value, or null");
+      }
+    });
     refusals.forEach((f, refusal) -> {
       if (refusal.line() > 0) {
         throw new MalformedHistory(

@@ -12,6 +12,7 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,58 @@ public final class HistoryReader {
 
   /** Reads a file, with the user's definitions of replies and fields. */
   public static History read(Path file, Keying keying, Answers answers, FieldNames fields) {
+    return opened(
+        file,
+        bytes -> {
+          History registers =
+              keying == Keying.DETECT ? readLargeRegisters(file, answers, fields) : null;
+          return registers == null
+              ? read(file.toString(), bytes, keying, answers, fields)
+              : registers;
+        });
+  }
+
+  /** Reads a file, and also tells which clients it names. */
+  public static ClientLog readLog(Path file, Answers answers, FieldNames fields) {
+    return opened(
+        file,
+        bytes -> {
+          History registers = readLargeRegisters(file, answers, fields);
+          if (registers != null) {
+            return ClientLog.ofNumberedClients(registers);
+          }
+          EventSink sink = new EventSink(file.toString(), answers.rules(), fields.rules());
+          Parsers.history(TextBytes.reader(bytes), sink);
+          return new ClientLog(Guesses.history(sink, Keying.DETECT), sink.clients());
+        });
+  }
+
+  /**
+   * Reads the logs of several clients as one history, in the order of their times. A process number
+   * that occurs in two files stands for two processes.
+   */
+  public static History readJoined(
+      String name, List<Path> files, Answers answers, FieldNames fields) {
+    EventSink sink = new EventSink(name, answers.rules(), fields.rules());
+    for (Path file : files) {
+      sink.beginLog(file.toString());
+      var _ =
+          opened(
+              file,
+              bytes -> {
+                Parsers.history(TextBytes.reader(bytes), sink);
+                return sink;
+              });
+    }
+    sink.endLogs();
+    return Guesses.history(sink, Keying.DETECT);
+  }
+
+  private interface Content<T> {
+    T read(InputStream bytes) throws IOException;
+  }
+
+  private static <T> T opened(Path file, Content<T> content) {
     String name = file.toString();
     if (name.isEmpty()) {
       throw new MalformedHistory("\"\"", 0, "the name of the file is empty");
@@ -75,12 +128,7 @@ public final class HistoryReader {
       throw new MalformedHistory(name, 0, "is a directory; name a file in it");
     }
     try (InputStream bytes = Files.newInputStream(file)) {
-      boolean isUsual =
-          keying == Keying.DETECT
-              && answers.rules().functions().isEmpty()
-              && fields.rules().isEmpty();
-      History registers = isUsual ? readLargeRegisters(file) : null;
-      return registers == null ? read(name, bytes, keying, answers, fields) : registers;
+      return content.read(bytes);
     } catch (NoSuchFileException e) {
       throw new MalformedHistory(name, 0, FileErrors.of(file, e));
     } catch (IOException e) {
@@ -88,7 +136,11 @@ public final class HistoryReader {
     }
   }
 
-  private static @Nullable History readLargeRegisters(Path file) throws IOException {
+  private static @Nullable History readLargeRegisters(Path file, Answers answers, FieldNames fields)
+      throws IOException {
+    if (!answers.rules().functions().isEmpty() || !fields.rules().isEmpty()) {
+      return null;
+    }
     long size = Files.isRegularFile(file) ? Files.size(file) : 0;
     if (size < LARGE_BYTES) {
       return null;

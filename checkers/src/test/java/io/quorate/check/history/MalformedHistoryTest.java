@@ -27,6 +27,7 @@ class MalformedHistoryTest {
           {:process 1 :type :ok :f :read :value 1}        | 2 | has none pending
           {:process 0 :type :done :f :read :value 1}      | 2 | type :done; it must be invoke, ok
           {:process 0 :f :read :value 1}                  | 2 | no type
+          {:client 1 :input 1 :start 1 :end 2}            | 2 | an operation with no op
           {:process 1 :type :invoke :value 1}                 | 2 | no f
           {:process 99999999999 :type :invoke :f :read}   | 2 | does not fit 32 bits
           {:process 0 :type :ok :f :read :time "1.5"}     | 2 | time "1.5" is not a whole number

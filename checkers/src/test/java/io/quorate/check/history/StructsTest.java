@@ -49,6 +49,11 @@ class StructsTest {
           {"Op":"get","Key":"x"} > {"Value":"","Found":false}               | get "x" → nil
           {"Op":"get","Key":"x"} > {"Value":"","Err":"ErrNoKey"}            | get "x" → nil
           {"Op":"get","Key":"x"} > {"Value":"","Err":"ErrTimeout"}          | get "x" → ? (crashed)
+          {"Op":"get","Key":"x"} > {"status":"ok"}                          | get "x" → nil
+          {"Op":"get","Key":"x"} > {}                                       | get "x" → nil
+          {"Op":"get","Key":"x"} > {"Found":false}                          | get "x" → nil
+          {"Op":"get","Key":"x"} > {"Err":"ErrNoKey"}                       | get "x" → nil
+          {"Op":"get","Key":"x"} > {"Err":"ErrTimeout"}                     | get "x" → ? (crashed)
           {"Op":"get","Key":"x"} > "5"                                      | get "x" → "5"
           {"Op":"Increment","Value":0} > {"Value":0}                        | add 1 → nil
           {"Op":"get","Key":"x","Value":""} > null                          | get "x" → nil
@@ -71,12 +76,31 @@ class StructsTest {
           {"Op":1,"Key":"x","Value":"5"} > {"Value":""}        | an operation with Op 1 for its function, which is not a name
           {"Op":"get","Key":"x"} > {"Value":"","Ok":false}     | get returned Ok false, which may mean
           {"Op":"put","Key":"x","Value":"5"} > {"Ok":false}    | each put returned Ok false, which may mean
+          {"Op":"put","Value":0} > {} ; {"Op":"get"} > {}      | a reply without a value may mean nil or
+          {"Op":"get"} > {"status":"ok"} ; {"Op":"put","Value":{"status":"ok"}} > {} | a reply without a value may mean nil or
           {"Op":"put","Value":1} > {} ; {"Op":"get"} > {"A":1} | get returns {"A" 1}, but only single values were
           """)
   void whatNobodyCanKnowIsNamed(String operations, String reason) {
     assertThatExceptionOfType(MalformedHistory.class)
         .isThrownBy(() -> calls(operations))
         .withMessageContaining(reason);
+  }
+
+  @Test
+  void aMissingValueIsNilIfEmptyValuesAreShown() {
+    assertThat(
+            calls(
+                "{\"Op\":\"get\"} > {} ; {\"Op\":\"put\",\"Value\":0} > {} ;"
+                    + " {\"Op\":\"get\"} > {\"Value\":0}"))
+        .containsExactly("get → nil", "put 0 → nil", "get → 0");
+  }
+
+  @Test
+  void aMapThatWasWrittenIsAValue() {
+    String map = "{\"status\":\"ok\"}";
+
+    assertThat(calls("{\"Op\":\"put\",\"Value\":" + map + "} > {} ; {\"Op\":\"get\"} > " + map))
+        .endsWith("get → {\"status\" \"ok\"}");
   }
 
   @Test
