@@ -94,7 +94,7 @@ final class LogLimitTest {
   void largeFilesAreCopiedMoreSeldom() {
     LogLimit limit = new LogLimit(256 * MIB, 1_000 * MIB, false, null);
 
-    assertThat(new Service(limit, MIB).run(Duration.ofSeconds(9_000)).attempts)
+    assertThat(new Service(limit, MIB).run(Duration.ofMinutes(150)).attempts)
         .containsExactly(Duration.ofSeconds(4_000), Duration.ofSeconds(8_000));
   }
 
