@@ -70,7 +70,7 @@ class Plain(unittest.TestCase):
         run("redis-cli", "set", "colour", "blue")
         fabric.live("down")
         self.assertIn("--delete-data", self.up(MEMCACHED, "--tcp", code=2))
-        self.assertIn("--server differs", self.up("examples/servers/nginx/serve", "--tcp", code=2))
+        self.assertIn("--server differs", self.up(f"cd {RECIPE}/../nginx && ./serve", "--tcp", code=2))
         Path("backup").mkdir()
         self.assertIn("a new folder", self.up(*command, "--files", "backup", code=2))
 
@@ -117,6 +117,37 @@ class Plain(unittest.TestCase):
         self.up(OWN_REDIS, "--tcp", "--data-in-files")
         self.assertIn("NOAUTH", stock("leaked"))
         self.assertEqual(stock("renewed"), "75")
+
+    def test_new_account(self):
+        """memcached looks up its user, but nobody has given it that file."""
+        accounts = Path("/run/passwd")
+        accounts.write_text(Path("/etc/passwd").read_text())
+        run("mount", "--bind", accounts, "/etc/passwd")
+        self.up(MEMCACHED)
+        fabric.until(lambda: memcached("set user 0 0 3\r\nann") == "STORED")
+        fabric.live("down")
+        with accounts.open("a") as out:
+            out.write("printer:x:54321:54321::/nonexistent:/usr/sbin/nologin\n")
+
+        self.assertIn("changed: /etc/passwd", self.up(MEMCACHED))
+        fabric.until(lambda: memcached("get user") == "VALUE user 0 3 ann END")
+
+    def test_working_folder(self):
+        """Redis saves where it was started. Its data follows it to the folder of the next start, here the root."""
+        command = ("exec redis-server --port $SERVICE_PORT --protected-mode no", "--tcp", "--data-in-files")
+        home = Path("/run/home")
+        home.mkdir()
+        with contextlib.chdir(home):
+            self.up(*command)
+        self.assertEqual((Client()("SET", "stock", 75), Client()("SAVE")), ("OK", "OK"))
+        fabric.live("down")
+        self.assertEqual(os.listdir(home), [])
+
+        with contextlib.chdir("/"):
+            self.up(*command)
+        self.assertEqual((Client()("INCR", "stock"), Client()("SAVE")), ("76", "OK"))
+        fabric.live("restart")
+        self.assertEqual(Client()("GET", "stock"), "76")
 
     def test_lost_member(self):
         self.up(MEMCACHED)

@@ -52,10 +52,24 @@ class Private(unittest.TestCase):
         run("ip", "link", "set", "lo", "up")
 
     def test_journal_outside(self):
-        start_ledger("journal", "--criu", "none")
+        start_ledger("/run/journal", "--criu", "none")
         self.assertEqual(deposit(75), "Read-only file system")
-        self.assertIn("refused a write outside $SERVER_DIR: /srv/journal", fabric.live("status"))
-        self.assertEqual(os.listdir("/srv"), ["ledger.py"])
+        self.assertIn("refused a write outside $SERVER_DIR: /run/journal", fabric.live("status"))
+        self.assertFalse(Path("/run/journal").exists())
+
+    def test_journal_in_the_working_folder(self):
+        """Each deposit counts once, on top of the machine's journal, which stays as it is."""
+        Path("/srv/journal").write_text("1\n")
+        start_ledger("journal", "--criu", "none", "--data-in-files")
+        self.assertEqual(deposit(70), "71")
+
+        fabric.live("restart")
+        self.assertEqual(deposit(5), "76")
+        fabric.live("down")
+        start_ledger("journal", "--criu", "none", "--data-in-files")
+
+        self.assertEqual(deposit(0), "76")
+        self.assertEqual(Path("/srv/journal").read_text(), "1\n")
 
     def test_journal_in_the_other_mode(self):
         start_ledger("$SERVER_DIR/journal $TMPDIR/journal journal", "--no-deterministic")

@@ -135,11 +135,10 @@ class Care(unittest.TestCase):
         self.assertNotIn("outside", fabric.live("status"))
 
     def test_dump_outside_the_folder(self) -> None:
-        """Redis tries to save only at SIGTERM, and stays if that fails."""
-        up("--start-timeout", "15s", server=f"{PLAIN_REDIS} --dir /srv --logfile ''")
+        """Redis changes into that folder, which makes the folder its own."""
+        up(server=f"{PLAIN_REDIS} --dir /srv --logfile ''")
         Client()("SET", "stock", 75)
-        with self.assertRaisesRegex(AssertionError, "not ended within 15 s"):
-            fabric.live("restart")
+        fabric.live("restart")
         self.assertEqual((Client()("GET", "stock"), os.listdir("/srv")), ("75", []))
 
     def test_wrong_clock(self) -> None:

@@ -31,6 +31,9 @@
 #define WORLD_SHARED WORLD "/shm" /* also mounted as /dev/shm */
 /* This folder is the server's private /tmp. The server's writes below /tmp are redirected here. */
 #define WORLD_OWN WORLD "/own"
+/* This folder has the server's changes in its working folders. No listing shows it. */
+#define LAYERS_NAME ".working-folders"
+#define WORLD_LAYERS WORLD_FILES "/" LAYERS_NAME
 #define WORLD_LIBRARY WORLD "/libquorate-inside.so"
 /* While these files exist, a recipe gives its server the settings with which an older log began. */
 #define OLDER_LOG WORLD "/older-log" /* up to revision 3 */

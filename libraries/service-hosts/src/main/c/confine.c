@@ -60,9 +60,12 @@ static long open_parent(int folder, const char *path) {
   return KERNEL(openat, folder, parent, O_PATH);
 }
 
+/* The resolved path of the latest call of is_outside, with room for a further name. */
+static char resolved[PATH_MAX + NAME_MAX + 1];
+
 /* False also if the file's place is unknown, as after chroot. Closes the descriptor. */
 static bool is_outside(long fd) {
-  static char path[PATH_MAX];
+  char *path = resolved;
   struct stat file;
   if (fd < 0) return false;
   bool is_known = find_path_of(fd, path) && KERNEL(fstat, fd, &file) == 0;
@@ -77,11 +80,20 @@ static bool is_outside(long fd) {
   return !below(WORLD, path) && !below("/dev/shm", path);
 }
 
+static void append_last_name(const char *path) {
+  size_t end = strlen(path), start;
+  while (end > 0 && path[end - 1] == '/') end--;
+  for (start = end; start > 0 && path[start - 1] != '/';) start--;
+  char *tail = resolved + (resolved[1] ? strlen(resolved) : 0);
+  format_text(tail, NAME_MAX + 2, "/%.*s", (int)MIN(end - start, NAME_MAX), path + start);
+}
+
 static long refuse_write(int folder, const char *path) {
   static char entry[2 * PATH_MAX] = REFUSED_MARK;
   char *whole = entry + strlen(REFUSED_MARK);
   /* What own_tmp.c leaves to the machine's /tmp would mostly fail on Linux too. */
   if (was_in_shared_tmp()) return -EROFS;
+  if (claim_working_folder(resolved)) return CLAIMED;
   if (path[0] == '/' || !find_path_of(folder, whole) || !whole[1]) whole[0] = '\0';
   format_text(whole + strlen(whole), PATH_MAX, "%s%s", path[0] == '/' ? "" : "/", path);
   show_path(whole);
@@ -103,7 +115,9 @@ long check_write(int folder, const char *path, enum use use) {
   /* A read-only mount would hide that there is nothing to remove. */
   if (error && !is_new) return error == -ENOENT && use & OF_NAME ? error : 0;
   if (is_new || use & OF_NAME) {
-    return is_outside(open_parent(folder, path)) ? refuse_write(folder, path) : 0;
+    if (!is_outside(open_parent(folder, path))) return 0;
+    append_last_name(path);
+    return refuse_write(folder, path);
   }
   bool is_stream = use & (OPENS | CREATES) && !S_ISREG(file.st_mode);
   if (!(use & CHANGES) || is_stream) return 0;

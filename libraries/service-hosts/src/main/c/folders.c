@@ -67,6 +67,7 @@ static long read_entries(int fd, off_t from, const char *shared, const struct st
       at += entry->d_reclen;
       entry->d_off = place_of(name);
       if (entry->d_off < from) continue;
+      if (has(OWN_WORKING_FOLDER) && strcmp(name, LAYERS_NAME) == 0) continue;
       if (shared && !is_dot(name) && !shows_shared_entry(shared, name)) continue;
       if (twin) {
         struct file_id file = {twin->st_dev, entry->d_ino};

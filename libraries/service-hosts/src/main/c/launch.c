@@ -168,6 +168,7 @@ static void create_state(const struct step *start, uint32_t service, uint16_t po
   if (has(NAMED_TMP) && !has(CONFINED)) find_named_entries(program.arguments);
   if (has(OWN_TMP)) make_own_tmp();
   if (has(KEPT_TMP)) put_back_temporary_files();
+  if (has(OWN_WORKING_FOLDER)) find_working_folders();
   if (!has(DURABLE_RECIPES) && !server->is_piped) mark_log(OLDER_LOG);
   if (!has(PRIVATE_RECIPES) && !server->is_piped) mark_log(OPEN_LOG);
 }

@@ -8,6 +8,8 @@
  * the server removes a shared file, the file is only hidden. New entries of a shared folder go to a
  * private folder of the same name, called its "twin". The layers need no mount, so they also work
  * without namespaces, and in an image.
+ *
+ * A working folder gets the same two layers (working_folders.c).
  */
 #include "init.h"
 #include "paths.h"
@@ -50,10 +52,26 @@ static struct {
   bool stays_in_own;
 } place;
 
+static bool has_layers(const char *path) {
+  return is_in_own_tmp(path) || working_folder_of(path);
+}
+
+/* The length of the topmost folder with two layers in this path. */
+static size_t top_bytes(const char *path) {
+  const struct working_folder *working = working_folder_of(path);
+  return strlen(working ? working->path : TMP);
+}
+
 /* The next call overwrites the text. */
 static const char *in_own_layer(const char *path) {
-  static char own[sizeof WORLD_OWN + ROOM];
-  strcpy(stpcpy(own, WORLD_OWN), path + strlen(TMP));
+  static char own[sizeof WORLD_LAYERS "/0" + ROOM];
+  const struct working_folder *working = working_folder_of(path);
+  if (working) {
+    format_text(own, sizeof own, WORLD_LAYERS "/%u%s", working->layer,
+                path + strlen(working->path));
+  } else {
+    strcpy(stpcpy(own, WORLD_OWN), path + strlen(TMP));
+  }
   return real_path(own);
 }
 
@@ -75,7 +93,7 @@ static bool is_hidden(const char *path) {
          (server->hidden_count && *slot_of(hash_of_path(path)));
 }
 
-static long hide(const char *path) {
+long hide_shared(const char *path) {
   if (server->hidden_count == COUNT(server->hidden) / 2) {
     return refuse("a further change of the machine's /tmp", ENOSPC);
   }
@@ -84,13 +102,19 @@ static long hide(const char *path) {
   return 0;
 }
 
+static long hide(const char *path) {
+  long error = hide_shared(path);
+  if (!error) list_hidden(path);
+  return error;
+}
+
 /* ------------------------------------------------------------------------------------ the walk */
 
 static enum layer find_layer(void) {
   const char *path = place.path;
   struct stat own;
   place.file = (struct stat){0};
-  if (!is_in_own_tmp(path)) {
+  if (!has_layers(path)) {
     /*
      * The kernel must resolve the symbolic links in /proc itself, because the text that readlink
      * returns for such a link may not be the link's real target.
@@ -99,13 +123,13 @@ static enum layer find_layer(void) {
     return NOT_TMP;
   }
   bool has_own = KERNEL(lstat, in_own_layer(path), &own) == 0;
-  if (strcmp(path, TMP) == 0) {
+  if (!path[top_bytes(path)]) {
     /*
      * A server that has called chroot cannot reach its private /tmp, so its paths below /tmp are
      * not redirected.
      */
     if (!has_own) return NOT_TMP;
-    if (KERNEL(stat, TMP, &place.file) == 0) return SHARED;
+    if (KERNEL(stat, *path ? path : "/", &place.file) == 0) return SHARED;
   } else if (!place.own_bytes && (!has_own || is_twin(id_of(&own))) && !is_hidden(path)) {
     if (KERNEL(lstat, path, &place.file) != -ENOENT) return SHARED;
   }
@@ -133,7 +157,9 @@ static void go_up(void) {
 static bool walk_first(char *path) {
   static char wanted[ROOM];
   if (below(real_path(WORLD_OWN), path)) place.has_met_own = true;
+  if (server->working.count && below(real_path(WORLD_LAYERS), path)) place.has_met_own = true;
   show_path(path);
+  show_working_folder(path);
   size_t bytes = strlen(path), rest_bytes = strlen(place.rest) + 1;
   if (path[0] == '/') shorten_to(0);
   if (strlen(place.path) + 1 + bytes + rest_bytes >= ROOM) return false;
@@ -184,7 +210,8 @@ static bool walk(int folder, const char *path, bool follows) {
   for (int links = 0; !is_last_name();) {
     take_name();
     place.layer = NOT_TMP;
-    if (place.path[0] && !is_in_own_tmp(place.path) && !strstr(place.rest, "..")) break;
+    bool may_meet_layers = server->working.count || strstr(place.rest, "..");
+    if (place.path[0] && !is_in_own_tmp(place.path) && !may_meet_layers) break;
     place.layer = find_layer();
     if (S_ISDIR(place.file.st_mode)) continue;
     if (!S_ISLNK(place.file.st_mode) || (!follows && !place.rest[0])) break;
@@ -232,7 +259,8 @@ static long make_twin(const char *folder) {
 
 static long make_twins_above(void) {
   long error = 0;
-  for (char *slash = place.path; !error && (slash = strchr(slash + 1, '/'));) {
+  char *slash = strchr(place.path + top_bytes(place.path), '/');
+  for (; !error && slash; slash = strchr(slash + 1, '/')) {
     *slash = '\0';
     error = make_twin(place.path);
     *slash = '/';
@@ -247,10 +275,12 @@ static long make_twins_above(void) {
 static long change_shared_parent(void) {
   struct stat parent;
   char *slash = strrchr(place.path, '/');
-  if (!slash || slash == place.path) return -EBUSY;
+  if (!slash || !place.path[top_bytes(place.path)]) return -EBUSY;
+  if (working_folder_of(place.path) && is_python_cache(place.path)) return -EROFS;
   *slash = '\0';
-  long error = KERNEL(stat, place.path, &parent);
-  if (!error) error = may_write(place.path);
+  const char *folder = place.path[0] ? place.path : "/";
+  long error = KERNEL(stat, folder, &parent);
+  if (!error) error = may_write(folder);
   *slash = '/';
   if (error) return error;
   bool is_guarded = place.layer == SHARED && parent.st_mode & S_ISVTX;
@@ -273,8 +303,13 @@ long copy_entry(const char *from, const char *to, const struct stat *file) {
 static long copy_to_own_layer(void) {
   struct stat copy;
   long error = make_twins_above();
+  const char *from = place.path;
+  /* A replay must copy the same contents. */
+  if (has(OWN_WORKING_FOLDER) && S_ISREG(place.file.st_mode)) {
+    from = outside_file(AT_FDCWD, from, FOLLOWS | OPENS);
+  }
   const char *path = in_own_layer(place.path);
-  if (!error) error = copy_entry(place.path, path, &place.file);
+  if (!error) error = copy_entry(from, path, &place.file);
   /* Gives the copied file the same owner as the original. Only root may, so errors are ignored. */
   KERNEL(lchown, path, place.file.st_uid, place.file.st_gid);
   if (!error && !S_ISLNK(place.file.st_mode)) error = KERNEL(chmod, path, place.file.st_mode);
@@ -378,6 +413,16 @@ bool cover_shared_entry(const char *rest, bool is_folder) {
   return false;
 }
 
+void cover_entry(const char *path, const struct stat *own) {
+  struct stat shared;
+  if (is_hidden(path) || KERNEL(lstat, path, &shared) < 0) return;
+  if (S_ISDIR(own->st_mode) && S_ISDIR(shared.st_mode)) {
+    note_twin(id_of(own));
+  } else {
+    hide_shared(path);
+  }
+}
+
 bool was_in_shared_tmp(void) {
   return place.layer == SHARED;
 }
@@ -398,7 +443,8 @@ const char *shared_folder(int fd) {
   static char path[PATH_MAX];
   if (!has(OWN_TMP) || server->shares_tmp) return NULL;
   if (!find_path_of(fd, path) || below(real_path(WORLD), path)) return NULL;
-  return is_in_own_tmp(path) ? path : NULL;
+  if (!path[1]) path[0] = '\0';
+  return has_layers(path) ? path : NULL;
 }
 
 long open_twin(const char *folder) {
@@ -426,6 +472,7 @@ bool shows_shared_entry(const char *folder, const char *name) {
   struct stat own;
   format_text(path, sizeof path, "%s/%s", folder, name);
   if (is_hidden(path)) return false;
+  if (working_folder_of(folder) && !working_folder_of(path)) return true;
   if (KERNEL(lstat, in_own_layer(path), &own) == 0) return is_twin(id_of(&own));
   /*
    * When the server lists /tmp, most of the machine's files are left out. They differ between

@@ -123,6 +123,7 @@ static long read_link(int folder, const char *path, char *target, int room) {
     format_text(result_path, sizeof result_path, "%d", shown_id(ME->process->id));
   }
   show_path(result_path);
+  show_working_folder(result_path);
   length = strnlen(result_path, room);
   memcpy(target, result_path, length);
   return length;
@@ -132,6 +133,7 @@ static long name_current_folder(char *path, size_t room) {
   long length = KERNEL(getcwd, result_path, PATH_MAX);
   if (length < 0) return length;
   show_path(result_path);
+  show_working_folder(result_path);
   if (strlen(result_path) >= room) return -ERANGE;
   return path ? stpcpy(path, result_path) + 1 - path : -EFAULT;
 }
@@ -177,11 +179,16 @@ static const char *completed(int folder, const char *path) {
  * an error, or ANSWERED if the call is already carried out and must not go to the kernel.
  */
 static long reveal(int folder, const char **path, enum use use) {
+  const char *given = *path;
   long result = has(OWN_TMP) ? redirect_tmp(folder, path, use) : 0;
   if (result) return result;
   if (server->is_translated && has(WORLD_FROM_RUN)) *path = completed(folder, *path);
   *path = real_path(*path);
   result = check_write(folder, *path, use);
+  if (result == CLAIMED) {
+    *path = given;
+    return reveal(folder, path, use);
+  }
   if (result) return result;
   const char *program = use & FOLLOWS ? static_program_at(*path) : NULL;
   *path = outside_file(folder, program ? program : *path, use);
@@ -229,10 +236,15 @@ long send_to_real_address(int fd, const struct msghdr *message, int flags) {
   return error ? error : KERNEL(sendmsg, fd, &copy, flags);
 }
 
-/* The machine's /tmp is read-only, but a write there succeeds in the server's own /tmp. */
-static long answer_access(struct call *call) {
+/* The machine's files are read-only, but a write succeeds in /tmp and in a working folder. */
+static long answer_access(struct call *call, int folder, const char *path) {
   long error = answer(call);
-  return error == -EROFS && has(CONFINED) && was_in_shared_tmp() ? 0 : error;
+  if (error != -EROFS || !has(CONFINED)) return error;
+  if (was_in_shared_tmp()) return 0;
+  long fd = KERNEL(openat, folder, path, O_PATH);
+  bool is_known = fd >= 0 && find_path_of(fd, result_path);
+  if (fd >= 0) KERNEL(close, fd);
+  return is_known && is_claimable(result_path) ? 0 : error;
 }
 
 static long answer_with_real_paths(struct call *call) {
@@ -243,9 +255,10 @@ static long answer_with_real_paths(struct call *call) {
     case SYS_readlinkat:
       return read_link(with[0], (char *)with[1], (char *)with[2], with[3]);
     case SYS_access:
+      return answer_access(call, AT_FDCWD, (char *)with[0]);
     case SYS_faccessat:
     case SYS_faccessat2:
-      return answer_access(call);
+      return answer_access(call, with[0], (char *)with[1]);
     case SYS_getcwd:
       return name_current_folder((char *)with[0], with[1]);
     case SYS_bind:

@@ -109,7 +109,10 @@ void open_to_writes(const char *path);
 
 void mount_list_of_refusals(const char *path);
 
-/* Names the path and returns -EROFS if a call would change it outside the server's own folders. */
+/*
+ * Names the path and returns -EROFS if a call would change it outside the server's own folders.
+ * Returns CLAIMED if its folder has just become the server's own; redirect the path again then.
+ */
 long check_write(int folder, const char *path, enum use use);
 
 /* Init calls this whenever it gets the turn. */
@@ -131,6 +134,28 @@ void name_private_change(const char *path);
 /* Call after make_own_tmp, before the server runs. */
 void put_back_temporary_files(void);
 
+/* -------------------------------------------------------------------------- working_folders.c */
+
+/* Call after note_first_files, while the process is still in the server's first working folder. */
+void find_working_folders(void);
+
+/* The working folder whose private layer covers this resolved path; null if there is none. */
+const struct working_folder *working_folder_of(const char *path);
+
+/* True if a write to this resolved path would make a working folder the server's own. */
+bool is_claimable(const char *path);
+
+/* Gives the working folder with this resolved path a private layer. False if it gets none. */
+bool claim_working_folder(const char *path);
+
+bool is_python_cache(const char *path);
+
+/* Remembers for the next server that the machine's file at this path is hidden. */
+void list_hidden(const char *path);
+
+/* Replaces the beginning of a path in a private layer by its working folder. */
+void show_working_folder(char path[PATH_MAX]);
+
 /* ---------------------------------------------------------------------------------- own_tmp.c */
 
 /* Creates the folder that the server gets as its private /tmp. Call before the server runs. */
@@ -145,7 +170,13 @@ bool cover_shared_entry(const char *rest, bool is_folder);
 /* Copies a file, a link or an empty folder, without its owner and mode. */
 long copy_entry(const char *from, const char *to, const struct stat *file);
 
-enum { ANSWERED = 1 };
+/* For an entry that a private layer has at the start: it hides the machine's, or is its twin. */
+void cover_entry(const char *path, const struct stat *own);
+
+/* The server no longer sees the machine's file at this path. */
+long hide_shared(const char *path);
+
+enum { ANSWERED = 1, CLAIMED };
 
 /* True if the path of the latest redirect_tmp was in the machine's /tmp. */
 bool was_in_shared_tmp(void);

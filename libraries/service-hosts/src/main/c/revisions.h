@@ -10,7 +10,7 @@
  * The range of revisions (versions of the preloaded library's behaviour) that this code can run.
  * Logs of revision 1 are run by the separate code in the folder revision1.
  */
-enum { OLDEST_REVISION = 2, NEWEST_REVISION = 5 };
+enum { OLDEST_REVISION = 2, NEWEST_REVISION = 6 };
 
 /*
  * Each constant names a change in the preloaded library's behaviour. The constant's value is the
@@ -91,4 +91,6 @@ enum change {
   DRAWN_NAMES = 5,
   /* The recipes have secret passwords, and give up root. Before, OPEN_LOG prevents that. */
   PRIVATE_RECIPES = 5,
+  /* The server's changes in its working folder are private. Before, they fail. */
+  OWN_WORKING_FOLDER = 6,
 };

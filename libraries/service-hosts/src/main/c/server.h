@@ -253,6 +253,8 @@ struct inode {
   ns accessed, modified, changed; /* each 0 until the server sets it */
 };
 
+enum { WORKING_PATH_BYTES = 1024, WORKING_LAYERS_MAX = 8 };
+
 struct server {
   unsigned revision;
   ns start_timeout; /* how long the server may take to start (--start-timeout) */
@@ -390,6 +392,16 @@ struct server {
    */
   unsigned hidden_count;
   uint64_t hidden[1 << 17];
+
+  /* See working_folders.c. */
+  struct {
+    char first[WORKING_PATH_BYTES]; /* where the server was started; empty if that is unknown */
+    unsigned count, layers;
+    struct working_folder {
+      char path[WORKING_PATH_BYTES]; /* empty for the root */
+      unsigned layer;
+    } all[2 * WORKING_LAYERS_MAX];
+  } working;
 
   /* See named_tmp.c. */
   unsigned named_count;

@@ -34,7 +34,8 @@ final class ServerStartOptions {
       paramLabel = "N",
       description =
           "In deterministic mode, let new servers see what they saw in an earlier release: 2 for"
-              + " 0.6, 3 for 0.7, and 4 for 0.8. They can then write outside their folders. Default: 5.")
+              + " 0.6, 3 for 0.7, 4 for 0.8, and 5 for 0.9. Up to 4, they can write outside their"
+              + " folders. Default: 6.")
   private @Nullable Integer revision;
 
   StartOptions read() {

@@ -22,6 +22,8 @@ final class PlainCommandIT extends BesideMininet {
         "expired_key",
         "other_mode",
         "former_password",
+        "new_account",
+        "working_folder",
         "lost_member",
         "failed_save_in_the_foreground",
         "forgotten_tcp"

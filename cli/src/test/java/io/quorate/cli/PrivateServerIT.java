@@ -12,6 +12,7 @@ final class PrivateServerIT extends BesideMininet {
   @ParameterizedTest
   @CsvSource({
     "journal_outside, python3, python3",
+    "journal_in_the_working_folder, python3, python3",
     "journal_in_the_other_mode, python3, python3",
     "temporary_files, python3, python3",
     "redis_for_other_machines, redis-server, redis-server",

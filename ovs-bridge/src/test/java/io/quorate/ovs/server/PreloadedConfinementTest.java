@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server can write only in its own folders, with and without namespaces. */
@@ -22,16 +23,16 @@ final class PreloadedConfinementTest {
 
   private static final List<String> CHANGES =
       List.of(
-          "echo more >>journal",
-          "echo >new",
-          "rm journal",
-          "mv journal $SERVER_DIR",
-          "mkdir made",
-          "rmdir empty",
-          "chmod 600 journal",
-          "touch journal",
-          "ln -s journal link",
-          "ln -s $PWD $SERVER_DIR/disk && echo >$SERVER_DIR/disk/linked");
+          "echo more >>@journal",
+          "echo >@new",
+          "rm @journal",
+          "mv @journal $SERVER_DIR",
+          "mkdir @made",
+          "rmdir @other",
+          "chmod 600 @journal",
+          "touch @journal",
+          "ln -s journal @link",
+          "ln -s $(realpath @.) $SERVER_DIR/disk && echo >$SERVER_DIR/disk/linked");
 
   @TempDir(factory = OutsideTmp.class)
   private Path machine;
@@ -49,22 +50,59 @@ final class PreloadedConfinementTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void everyChangeOutsideFailsAndIsNamed(boolean hasNamespaces) throws IOException {
-    var _ = shell("cd %s; echo 75 >journal; mkdir empty".formatted(machine));
+  @CsvSource({"true, true", "false, true", "true, false"})
+  void everyChangeOutsideFailsAndIsNamed(boolean hasNamespaces, boolean isNewest)
+      throws IOException {
+    var _ = shell("cd %s; echo 75 >journal; mkdir empty other".formatted(machine));
     String listing = "find %s -printf '%%p %%m %%s %%C@\\n'".formatted(machine);
     String before = shell(listing);
 
+    String changes = String.join(" && echo DONE; ", CHANGES) + " && echo DONE";
+
     String output =
-        run(
-            String.join(" && echo DONE; ", CHANGES) + " && echo DONE",
-            hasNamespaces,
-            Revision.NEWEST);
+        isNewest
+            ? run(
+                "cd empty; " + changes.replace("@", machine + "/"), hasNamespaces, Revision.NEWEST)
+            : run(changes.replace("@", ""), hasNamespaces, Revision.FIFTH);
 
     assertThat(output)
         .doesNotContain("DONE")
         .contains("refused a write to " + machine + "/journal,", "/files/disk/linked,");
     assertThat(shell(listing)).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void changesInTheWorkingFolderAreOnlyTheServers(boolean hasNamespaces) throws IOException {
+    var _ = shell("cd %s; echo 75 >journal; echo >old; mkdir empty full".formatted(machine));
+    String listing = "find %s -printf '%%p %%m %%s %%C@\\n'".formatted(machine);
+    String before = shell(listing);
+    String command =
+        """
+        set -e; exec 2>/dev/null; test -w .
+        echo 76 >>journal; echo draft >full/draft; mv full/draft dump; rm old; rmdir empty
+        mkdir made; cd made; ln -s ../dump link; test $(/bin/pwd) = $OLDPWD/made; cd -P ..
+        cat $PWD/journal made/link; find . | sort; ls -A $SERVER_DIR
+        """;
+
+    assertThat(run(command, hasNamespaces, Revision.NEWEST))
+        .endsWith("75\n76\ndraft\n.\n./dump\n./full\n./journal\n./made\n./made/link\n");
+    assertThat(shell(listing)).isEqualTo(before);
+  }
+
+  /** A systemd unit starts there. */
+  @Test
+  void inTheRootOnlyNewEntriesAreTheServers() throws IOException {
+    String command =
+        """
+        cd /; echo 75 >quorate-draft; mkdir quorate-made; mv quorate-draft quorate-made/dump
+        echo >%s/new; cat /quorate-made/dump; ls | grep -x -e usr -e 'quorate-.*'
+        """;
+
+    assertThat(run(command.formatted(machine), true, Revision.NEWEST))
+        .contains("refused a write to " + machine + "/new")
+        .endsWith("75\nquorate-made\nusr\n");
+    assertThat(Path.of("/quorate-made")).doesNotExist();
   }
 
   @ParameterizedTest

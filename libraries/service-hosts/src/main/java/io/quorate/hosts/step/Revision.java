@@ -25,11 +25,14 @@ public final class Revision {
   /** The last revision that lets a server write outside its own folders. */
   public static final int FOURTH = 4;
 
+  /** The last revision in which a server's working folder is read-only. */
+  public static final int FIFTH = 5;
+
   /**
    * The latest revision of deterministic mode's behaviour. {@code revisions.h} lists the changes
    * since revision 2.
    */
-  public static final int NEWEST = 5;
+  public static final int NEWEST = 6;
 
   private Revision() {}
 }

@@ -59,8 +59,8 @@ final class PreloadedLibraryFileTest {
   @ParameterizedTest
   @CsvSource({
     "amd64, 5.11.0-1-generic, 4",
-    "amd64, 5.12.0, 5",
-    "amd64, 6.1, 5",
+    "amd64, 5.12.0, 6",
+    "amd64, 6.1, 6",
     "amd64, 5.10.226, 1",
     "amd64, 5.4.0, 1",
     "amd64, 4.18.0-553.el8, 1",

@@ -210,7 +210,8 @@ final class UserServer {
         new SimpleFileVisitor<>() {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes facts) {
-            if (facts.isRegularFile()) {
+            // The files beside the layers of working folders are the library's, and no data.
+            if (facts.isRegularFile() && !file.resolveSibling("").endsWith(".working-folders")) {
               files.put(file, facts);
             }
             return FileVisitResult.CONTINUE;
