@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
-import io.quorate.operations.server.Recipe;
-import io.quorate.operations.server.ServerCommand;
+import io.quorate.operations.recipe.Recipe;
+import io.quorate.operations.recipe.ServerCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;

@@ -3,7 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.operations.server.ServerCommand;
+import io.quorate.operations.recipe.ServerCommand;
 import io.quorate.ovs.edge.ListenAddress;
 import java.nio.file.Path;
 import java.util.Map;

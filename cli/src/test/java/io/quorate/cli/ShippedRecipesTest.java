@@ -2,8 +2,8 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.operations.server.Recipe;
-import io.quorate.operations.server.ServerCommand;
+import io.quorate.operations.recipe.Recipe;
+import io.quorate.operations.recipe.ServerCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

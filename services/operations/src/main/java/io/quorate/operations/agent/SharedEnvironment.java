@@ -53,7 +53,7 @@ record SharedEnvironment(AgentOptions options, Peers peers) {
                 .filter(FirstEnvironment.Offer::isFinal)
                 .findFirst()
                 .orElse(offers.getFirst()));
-    own().requireOwnPasswords();
+    own().requireOwnPasswords(server, System.getenv());
   }
 
   private FirstEnvironment.Offer ownOffer(String server) throws IOException {

@@ -13,6 +13,8 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.operations.OperationFailure;
 import io.quorate.operations.plan.DataPlan;
 import io.quorate.operations.plan.Holdings;
+import io.quorate.operations.recipe.Recipe;
+import io.quorate.operations.recipe.ServerCommand;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.switchprocess.UnusedMark;
@@ -28,12 +30,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The data folder, which lets a fabric on one machine survive a stop or a power cut. {@link
@@ -69,8 +72,6 @@ public record DataFolder(Path path) {
   private static final Pattern RECIPE =
       Pattern.compile(
           "(?<=^--server '|^--server 'exec )(?:/\\S*/(examples/servers/)|'/[^']*/(examples/servers/[^']*)')");
-
-  private static final Pattern RECIPE_NAME = Pattern.compile("examples/servers/[\\w-]+/");
 
   private record Manifest(long format, Map<String, String> options) {}
 
@@ -206,9 +207,19 @@ public record DataFolder(Path path) {
 
   /** A recipe's server cannot read the files of another recipe, and would start empty. */
   private static boolean areOtherRecipes(String stored, String given) {
-    Matcher was = RECIPE_NAME.matcher(stored);
-    Matcher now = RECIPE_NAME.matcher(given);
-    return was.find() && now.find() && !was.group().equals(now.group());
+    List<String> was = programsOf(stored);
+    List<String> now = programsOf(given);
+    return !was.isEmpty() && !now.isEmpty() && Collections.disjoint(was, now);
+  }
+
+  /** A stored command may name a shipped recipe by its path in the installation. */
+  private static List<String> programsOf(String option) {
+    String command = option.replaceFirst("(?s)^--server '(.*)'$", "$1");
+    return Stream.of("", System.getProperty("quorate.home", ""))
+        .map(folder -> new ServerCommand(command, Path.of(folder), System.getenv()))
+        .flatMap(each -> Recipe.allOf(each).stream())
+        .flatMap(each -> each.program().stream())
+        .toList();
   }
 
   /**

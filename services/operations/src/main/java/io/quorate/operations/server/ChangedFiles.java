@@ -3,6 +3,8 @@ package io.quorate.operations.server;
 import io.quorate.base.file.BadFile;
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.report.Line;
+import io.quorate.operations.recipe.NamedFiles;
+import io.quorate.operations.recipe.ServerCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -7,6 +7,7 @@ import io.quorate.base.json.JsonText;
 import io.quorate.hosts.process.ProcessLimits;
 import io.quorate.operations.OperationFailure;
 import io.quorate.operations.data.DataFolder;
+import io.quorate.operations.recipe.ServerCommand;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.SystemPrograms;
@@ -16,6 +17,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -120,11 +122,16 @@ public record FirstEnvironment(Path runDirectory) {
         .anyMatch(each -> new BigInteger(each.split("\\s+", -1)[1], 16).testBit(CAP_SYS_RESOURCE));
   }
 
-  /** Throws if the environment of another machine lacks a password that this process was given. */
-  public void requireOwnPasswords() {
+  /**
+   * Throws if the environment of another machine lacks a password that this process was given, and
+   * that the server's command or one of its scripts names.
+   */
+  public void requireOwnPasswords(String command, Map<String, String> present) {
+    List<String> texts = new ArrayList<>(List.of(command));
+    follow(command).scripts().forEach(each -> texts.add(each.text()));
     Stored first = read();
     for (String name : List.of("REDISCLI_AUTH", "PGPASSWORD", "MYSQL_PWD", "SHARED_SECRET")) {
-      String own = System.getenv(name);
+      String own = texts.stream().anyMatch(each -> each.contains(name)) ? present.get(name) : null;
       if (first != null && own != null && !own.equals(first.variables().get(name))) {
         throw new OperationFailure(
             "the servers take their environment from another machine, whose $%s differs; give all machines the same password"

@@ -69,7 +69,7 @@ public record FirstFiles(Path runDirectory, @Nullable Path given) {
     try {
       boolean isSame =
           Files.exists(given)
-              ? digestOf(fit(given)).equals(Files.readString(digestFile()))
+              ? isSameAsKept(fit(given))
               : Files.exists(sourceFile())
                   && Files.readString(sourceFile()).equals(given.toString());
       if (!isSame) {
@@ -80,6 +80,12 @@ public record FirstFiles(Path runDirectory, @Nullable Path given) {
     } catch (IOException | UncheckedIOException e) {
       throw unfit("cannot read " + e.getMessage() + "; run as root");
     }
+  }
+
+  /** A new copy of the same files has other times. */
+  private boolean isSameAsKept(Path folder) throws IOException {
+    return digestOf(folder).equals(Files.readString(digestFile()))
+        || (Files.exists(copy()) && digestOf(folder, false).equals(digestOf(copy(), false)));
   }
 
   /** Makes the fabric's own copy, unless an earlier start has made it. */
@@ -123,6 +129,10 @@ public record FirstFiles(Path runDirectory, @Nullable Path given) {
   }
 
   private String digestOf(Path folder) throws IOException {
+    return digestOf(folder, true);
+  }
+
+  private String digestOf(Path folder, boolean withTimes) throws IOException {
     CRC32C sum = new CRC32C();
     try (Stream<Path> all = Files.walk(folder);
         OutputStream out = new CheckedOutputStream(OutputStream.nullOutputStream(), sum)) {
@@ -130,7 +140,9 @@ public record FirstFiles(Path runDirectory, @Nullable Path given) {
         Map<String, Object> facts =
             Files.readAttributes(each, "unix:mode,uid,gid", LinkOption.NOFOLLOW_LINKS);
         long seconds =
-            Files.getLastModifiedTime(each, LinkOption.NOFOLLOW_LINKS).to(TimeUnit.SECONDS);
+            withTimes
+                ? Files.getLastModifiedTime(each, LinkOption.NOFOLLOW_LINKS).to(TimeUnit.SECONDS)
+                : 0;
         Path name = folder.relativize(each);
         String target =
             Files.isSymbolicLink(each) ? targetOf(name, Files.readSymbolicLink(each)) : "";

@@ -2,6 +2,7 @@ package io.quorate.operations.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.operations.recipe.ServerCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

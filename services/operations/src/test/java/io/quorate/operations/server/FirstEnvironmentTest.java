@@ -1,6 +1,7 @@
 package io.quorate.operations.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
@@ -40,6 +41,16 @@ final class FirstEnvironmentTest {
 
     assertThat(first().changedVariables("serve $SECRET ${SERVER_USER} $HOME $SERVER_DIR", now))
         .containsExactly("SECRET", "SERVER_USER");
+  }
+
+  @Test
+  void aPasswordMustBeThatOfTheOtherMachinesOnlyIfTheServerUsesIt() throws IOException {
+    Files.writeString(former.resolve("database"), "exec postgres --password \"$PGPASSWORD\"\n");
+    Map<String, String> own = Map.of("PGPASSWORD", "mine");
+
+    first().requireOwnPasswords("memcached", own);
+    assertThatThrownBy(() -> first().requireOwnPasswords("./database", own))
+        .hasMessageContaining("$PGPASSWORD differs");
   }
 
   @Test

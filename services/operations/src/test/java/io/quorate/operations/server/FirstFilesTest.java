@@ -63,6 +63,8 @@ final class FirstFilesTest {
     of("a").keep();
 
     of("copy").requireSameAsKept();
+    Files.setLastModifiedTime(temp.resolve("copy/dump"), FileTime.fromMillis(75_000));
+    of("copy").requireSameAsKept();
     assertThatThrownBy(of("backup")::requireSameAsKept).hasMessageContaining("a new folder");
     assertThatThrownBy(of("typo")::requireSameAsKept).hasMessageContaining("a new folder");
     Files.writeString(temp.resolve("a/dump"), "newer");

@@ -1,8 +1,8 @@
-package io.quorate.operations.server;
+package io.quorate.operations.recipe;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.operations.server.ServerCommand.Script;
+import io.quorate.operations.recipe.ServerCommand.Script;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +44,7 @@ public record Recipe(Script script) {
   }
 
   /** The program whose data is in files; empty for a copy that was changed to run another. */
-  private Optional<String> program() {
+  public Optional<String> program() {
     List<String> commands =
         script.text().lines().filter(each -> !each.strip().startsWith("#")).toList();
     return declared("data-in-files")

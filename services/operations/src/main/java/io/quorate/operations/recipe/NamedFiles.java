@@ -1,4 +1,4 @@
-package io.quorate.operations.server;
+package io.quorate.operations.recipe;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,13 +15,13 @@ import java.util.stream.Stream;
  * a file names in turn. What a server reads by itself, such as libraries and the list of accounts,
  * is the machine's.
  */
-final class NamedFiles {
+public final class NamedFiles {
   private static final int DEPTH_MAX = 3;
   private static final Pattern SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}_./+@-]+");
 
   private final Set<Path> paths = new HashSet<>();
 
-  NamedFiles(ServerCommand command) {
+  public NamedFiles(ServerCommand command) {
     Set<Path> next = command.named();
     for (int depth = 0; depth < DEPTH_MAX; depth++) {
       next =
@@ -47,7 +47,7 @@ final class NamedFiles {
   }
 
   /** A name without an ending stands for a module, and a folder for the files below it. */
-  boolean contains(Path file) {
+  public boolean contains(Path file) {
     return Stream.of(file, real(file))
         .anyMatch(each ->
             paths.contains(each)

@@ -1,4 +1,4 @@
-package io.quorate.operations.server;
+package io.quorate.operations.recipe;
 
 import java.util.ArrayList;
 import java.util.List;

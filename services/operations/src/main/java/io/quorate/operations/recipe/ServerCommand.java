@@ -1,4 +1,4 @@
-package io.quorate.operations.server;
+package io.quorate.operations.recipe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
