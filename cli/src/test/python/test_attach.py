@@ -310,7 +310,7 @@ class InAScript(Case):
         words = [*PRELOAD, sys.executable, "-c", DRAWING_SERVER]
         first, _ = [self.start(words, self.net[host].popen) for host in ("h2", "h3")]
         await_that(lambda: all(":7000" in self.net[host].cmd("ss -uln") for host in ("h2", "h3")))
-        with quorate.attach(self.net, own_servers=True, deterministic=True, expect="violation") as run:
+        with quorate.attach(self.net, own_servers=True, expect="violation") as run:
             await_that(lambda: command("live", "status").stdout.count("1 of 1 host in step") == 2)
             replies = [run.ask("h1", "draw", timeout=60) for _ in range(3)]
             first.kill()

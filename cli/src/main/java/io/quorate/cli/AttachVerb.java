@@ -12,9 +12,11 @@ import io.quorate.ovs.mininet.AttachOptions;
 import io.quorate.ovs.mininet.AttachedRoot;
 import io.quorate.ovs.mininet.AttachedSettings;
 import io.quorate.ovs.mininet.AttachedVariant;
+import io.quorate.ovs.mininet.Mininet;
 import io.quorate.ovs.run.AttachPlan;
 import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.PlayableFaults;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.UpOptions;
@@ -301,6 +303,20 @@ final class AttachVerb implements Callable<Integer>, Checkable {
     }
   }
 
+  /** Only the user can start these servers in the mode that {@code live up} would choose. */
+  private HostOptions inModeOfServers(HostOptions hosts, AttachOptions options) {
+    if (!ownServers || hosts.isDeterministic()) {
+      return hosts;
+    }
+    if (Mininet.hasPreloadedServer(options.servicePort())) {
+      return hosts.underTheLogsClock();
+    }
+    console.complain(
+        "your servers run outside deterministic mode, unlike those of `live up`; to test that mode,"
+            + " start them with `preload` (docs/run/deterministic.md)");
+    return hosts;
+  }
+
   private Integer attach(
       AttachOptions options,
       Function<Fabric, FaultSchedule> faults,
@@ -308,7 +324,7 @@ final class AttachVerb implements Callable<Integer>, Checkable {
     LaunchOptions processes =
         new LaunchOptions(rawPort.kind(), run.seed(), true)
             .withFastPath(!Boolean.FALSE.equals(fastPath))
-            .withHosts(run.completed(serviceHosts.read(ownServers)));
+            .withHosts(inModeOfServers(run.completed(serviceHosts.read(ownServers)), options));
     if (processes.hosts().hasStreams()) {
       KernelSupport.require();
     }

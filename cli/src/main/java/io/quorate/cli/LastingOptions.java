@@ -16,17 +16,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The options of {@code live up} and {@code live join} for a server that lasts: its mode, and
- * whether it can start again from its own files.
+ * The options of {@code live up} and {@code live join} for a server that lasts: whether it can
+ * start again from its own files.
  */
 final class LastingOptions {
-  @Option(
-      names = "--no-deterministic",
-      description =
-          "Run the server with its host's own clock, random numbers and threads. If its answers"
-              + " depend on those, a replay gives it other data (docs/run/services.md).")
-  private boolean isPlain;
-
   @Option(
       names = "--data-in-files",
       description =
@@ -76,21 +69,6 @@ final class LastingOptions {
       throw BadFile.whole("--data-in-files", "needs --keys", "see docs/run/machines.md");
     }
     canRestart = false;
-  }
-
-  /** {@code hasPlainLog} is true if the stored log was begun outside deterministic mode. */
-  boolean isDeterministic(LiveBuildOptions building, boolean hasPlainLog) {
-    if (building.namesDeterministicMode()) {
-      if (isPlain) {
-        throw BadFile.whole(
-            "--no-deterministic", "contradicts --deterministic and --tcp", "leave it out");
-      }
-      return true;
-    }
-    if (isPlain && building.server() == null) {
-      throw BadFile.whole("--no-deterministic", "needs --server", "leave the option out");
-    }
-    return building.server() != null && !isPlain && !hasPlainLog;
   }
 
   LaunchOptions addTo(LaunchOptions launch, Fabric fabric) {

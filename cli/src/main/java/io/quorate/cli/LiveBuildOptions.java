@@ -9,6 +9,7 @@ import io.quorate.node.log.LogOptions;
 import io.quorate.operations.server.FirstFiles;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.launch.MachineLimits;
+import io.quorate.ovs.run.LiveScenario;
 import io.quorate.ovs.run.LiveSettings;
 import io.quorate.ovs.run.ShortLinks;
 import io.quorate.ovs.server.HostOptions;
@@ -41,6 +42,7 @@ final class LiveBuildOptions {
           "--no-fast-path",
           "--key",
           "--server",
+          "--no-deterministic",
           "--files",
           "--criu",
           "--start-timeout",
@@ -110,6 +112,13 @@ final class LiveBuildOptions {
   private @Nullable String server;
 
   @Option(
+      names = "--no-deterministic",
+      description =
+          "Run the server with its host's own clock, random numbers and threads. If its answers"
+              + " depend on those, a replay gives it other data (docs/run/services.md).")
+  private boolean isPlain;
+
+  @Option(
       names = "--capture",
       paramLabel = "FILE",
       description =
@@ -173,14 +182,27 @@ final class LiveBuildOptions {
     return server;
   }
 
-  /** As the options say, for a fabric whose files are in memory. */
-  LaunchOptions launch() {
-    return launch(false, false);
+  /** For a fabric that is built for this run, and whose files are in memory. */
+  LaunchOptions launch(LiveScenario scenario) {
+    LaunchOptions launch = scenario.launch(launch(false, false));
+    if (isPlain && launch.hosts().isDeterministic()) {
+      throw BadFile.whole(
+          "--no-deterministic", "contradicts the workload, which needs that mode", "leave it out");
+    }
+    return launch;
   }
 
-  /** With {@code isDeterministic}, the servers run in that mode even if no option says so. */
-  LaunchOptions launch(boolean isOnDisk, boolean isDeterministic) {
+  /** {@code hasPlainLog} is true if a stored log was begun outside deterministic mode. */
+  LaunchOptions launch(boolean isOnDisk, boolean hasPlainLog) {
     HostOptions given = hosts.read(false, isOnDisk);
+    if (isPlain && given.isDeterministic()) {
+      throw BadFile.whole(
+          "--no-deterministic", "contradicts --deterministic and --tcp", "leave it out");
+    }
+    if (isPlain && server == null) {
+      throw BadFile.whole("--no-deterministic", "needs --server", "leave the option out");
+    }
+    boolean isDeterministic = server != null && !isPlain && !hasPlainLog;
     HostOptions all =
         serverData.complete(isDeterministic ? given.underTheLogsClock() : given, server);
     // Only a saved state can take the place of the oldest requests.
@@ -189,10 +211,6 @@ final class LiveBuildOptions {
         .withFastPath(!noFastPath)
         .withServers(server, "")
         .withHosts(mustGrow ? all.on(Upkeep.Storage.DISK) : all);
-  }
-
-  boolean namesDeterministicMode() {
-    return hosts.read(false).isDeterministic();
   }
 
   /** Recordings would fill the disk of a fabric that lasts. */

@@ -127,9 +127,9 @@ final class LiveJoinVerb implements Callable<Integer> {
           "holds the data of a fabric on one machine",
           "give this fabric another name, or stop that fabric and move its folder");
     }
-    boolean isDeterministic = lasting.isDeterministic(building, AgentOptions.hasPlainLog(folder));
     boolean isOnDisk = LiveFabrics.hasServiceHosts(fabric);
-    LaunchOptions common = lasting.addTo(building.launch(isOnDisk, isDeterministic), fabric);
+    LaunchOptions common =
+        lasting.addTo(building.launch(isOnDisk, AgentOptions.hasPlainLog(folder)), fabric);
     LiveFabrics.requireSupported(fabric, common);
     Part part = AgentOptions.partOfThisMachine(machines, fabricName);
     new MachineLimits(fabric, part, common.hosts()).requireMemory();

@@ -208,7 +208,8 @@ final class LiveRunVerb implements Callable<Integer>, Checkable {
       }
     }
     if (scenario.fabric().hasPaxos()) {
-      LaunchOptions launch = running ? LaunchOptions.of(LiveFabric.open(place)) : building.launch();
+      LaunchOptions launch =
+          running ? LaunchOptions.of(LiveFabric.open(place)) : building.launch(scenario);
       scenario.requireServer(launch.server());
     }
     if (!json) {
@@ -229,7 +230,7 @@ final class LiveRunVerb implements Callable<Integer>, Checkable {
                   scenario.fabric(),
                   Path.of(fabricName),
                   scenario.faults(),
-                  scenario.launch(building.launch()),
+                  building.launch(scenario),
                   hold);
       try (LiveFabric.RunLock _ = live.take();
           LiveRunDirectory directory = hold.begin(() -> LiveRunDirectory.create(wanted))) {

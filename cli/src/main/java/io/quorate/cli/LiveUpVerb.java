@@ -112,7 +112,7 @@ final class LiveUpVerb implements Callable<Integer> {
     LaunchOptions built =
         building.launch(
             folder != null && LiveFabrics.hasServiceHosts(fabric),
-            servers.isDeterministic(building, folder != null && folder.hasPlainLog()));
+            folder != null && folder.hasPlainLog());
     return listen.addTo(servers.addTo(built, fabric), fabric, Part.WHOLE, metrics);
   }
 

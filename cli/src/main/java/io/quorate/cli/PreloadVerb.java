@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "preload",
     description = {
-      "For attach --own-servers --deterministic. The server replaces this process, and"
+      "For attach --own-servers. The server replaces this process, and"
           + " waits until its switch starts it. Run this command as root, on the service"
           + " host."
     },

@@ -75,12 +75,13 @@ final class QualifyVerb implements Callable<Integer> {
 
   @Option(
       names = "--deterministic",
-      description = "Qualify the server for a fabric in deterministic mode.")
-  private boolean deterministic;
+      negatable = true,
+      description =
+          "Qualify the server in deterministic mode. Default: as `live up` runs it, which is in that"
+              + " mode unless you give --no-deterministic.")
+  private @Nullable Boolean deterministic;
 
-  @Option(
-      names = "--tcp",
-      description = "Qualify the server for a fabric that serves TCP. Implies --deterministic.")
+  @Option(names = "--tcp", description = "Qualify the server for a fabric that serves TCP.")
   private boolean tcp;
 
   @Option(
@@ -117,6 +118,10 @@ final class QualifyVerb implements Callable<Integer> {
     if (record != null) {
       ResultFile.requireReplaceable("--record", record, "a recording", Recording::isRecording);
     }
+    boolean isPlain = Boolean.FALSE.equals(deterministic);
+    if (isPlain && tcp) {
+      throw BadFile.whole("--no-deterministic", "contradicts --tcp", "leave it out");
+    }
     Pattern spared =
         mayDiffer == null ? null : HostOptions.pattern(ServiceHostOptions.pattern(mayDiffer));
     long startNs = start.hasTimeout() ? start.read().timeout().toNanos() : 0;
@@ -126,7 +131,7 @@ final class QualifyVerb implements Callable<Integer> {
             client,
             port.read(),
             tcp,
-            tcp || deterministic,
+            !isPlain,
             spared,
             budgetNs == null ? BUDGET_NS + 4 * startNs : budgetNs,
             start.read(),

@@ -75,8 +75,8 @@ final class ServiceHostOptions {
       names = "--deterministic",
       description =
           "Give the servers their clock and their random numbers from the log, and run their"
-              + " threads one at a time (docs/run/deterministic.md). `live up` and `live join` do"
-              + " that for every --server.")
+              + " threads one at a time (docs/run/deterministic.md). Default: for every --server,"
+              + " and for servers that `preload` has started.")
   private boolean deterministic;
 
   @Option(

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Live(programs = {"memcached", "python3", "unshare", "cc"})
 final class QualifyVerbTest {
 
+  private static final String PLAIN = "--no-deterministic";
   private static final String MEMCACHED = "exec memcached -u nobody -U $SERVICE_PORT -p 0 -t 1";
 
   /** Sends each argument with memcached's header, and waits for a reply. */
@@ -68,9 +69,12 @@ final class QualifyVerbTest {
   }
 
   @Test
-  void memcachedWithAnExpiryTimeNeedsTheOption() {
-    assertThat(qualify(ExitCode.VIOLATION, MEMCACHED, "'set a 0 20 1|x' 'get a'"))
-        .contains("get a", "cause     the clock", "helps     --deterministic");
+  void memcachedWithAnExpiryTimeNeedsTheModeOfLiveUp() {
+    String requests = "'set a 0 20 1|x' 'get a'";
+
+    assertThat(qualify(ExitCode.FINE, MEMCACHED, requests)).contains("in deterministic mode");
+    assertThat(qualify(ExitCode.VIOLATION, MEMCACHED, requests, PLAIN))
+        .contains("get a", "cause     the clock", "helps     deterministic mode");
   }
 
   @Test
@@ -82,18 +86,20 @@ final class QualifyVerbTest {
   @Tag("long")
   @Test
   void memcachedWithoutAnExpiryTimeIsFine() {
-    assertThat(qualify(ExitCode.FINE, MEMCACHED, "'set a 0 0 1|x' 'get a'"))
+    assertThat(qualify(ExitCode.FINE, MEMCACHED, "'set a 0 0 1|x' 'get a'", PLAIN))
         .contains("recorded  2 requests", "a day later");
   }
 
   @Tag("long")
   @Test
   void randomnessAnotherPortAndTheHostsAddressAreNamed() {
-    assertThat(qualify(ExitCode.VIOLATION, python("os.urandom(8)", "own"), "a"))
+    assertThat(qualify(ExitCode.VIOLATION, python("os.urandom(8)", "own"), "a", PLAIN))
         .contains("cause     randomness", "helps");
-    assertThat(qualify(ExitCode.VIOLATION, python("request", "other"), "a"))
+    assertThat(qualify(ExitCode.VIOLATION, python("request", "other"), "a", PLAIN))
         .contains("cause     its addressing", "helps");
-    assertThat(qualify(ExitCode.VIOLATION, python("os.environb[b\"HOST_ADDRESS\"]", "own"), "a"))
+    assertThat(
+            qualify(
+                ExitCode.VIOLATION, python("os.environb[b\"HOST_ADDRESS\"]", "own"), "a", PLAIN))
         .contains("cause     the host's address")
         .doesNotContain("helps");
   }
@@ -106,9 +112,8 @@ final class QualifyVerbTest {
         "echo >>%s; export N=$(cat %s | wc -l); ".formatted(starts, starts)
             + python("os.environb[b\"N\"]", "own");
 
-    assertThat(qualify(ExitCode.FINE, server, "a")).contains("can be replicated");
-    assertThat(qualify(ExitCode.FINE, server, "a", "--deterministic"))
-        .contains("refused a write to " + starts);
+    assertThat(qualify(ExitCode.FINE, server, "a", PLAIN)).contains("can be replicated");
+    assertThat(qualify(ExitCode.FINE, server, "a")).contains("refused a write to " + starts);
     assertThat(starts).doesNotExist();
   }
 

@@ -120,7 +120,7 @@ final class RootlessQualifyTest {
   @Tag("long")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aUdpServerIsFineWithTheOptionThatIsRecommended(boolean hasNamespaces) throws Exception {
+  void aUdpServerIsFineInTheModeOfLiveUp(boolean hasNamespaces) throws Exception {
     String server = "examples/servers/memcached/serve";
     String client = "examples/servers/memcached/client";
 
@@ -129,10 +129,11 @@ final class RootlessQualifyTest {
                 hasNamespaces,
                 hasNamespaces ? ExitCode.VIOLATION : ExitCode.BAD_INPUT,
                 server,
-                client))
-        .contains("--deterministic");
+                client,
+                "--no-deterministic"))
+        .contains("--no-deterministic");
     // The client sends four requests, and repeats a request if its reply is slow.
-    assertThat(qualify(hasNamespaces, ExitCode.FINE, server, client, "--deterministic"))
+    assertThat(qualify(hasNamespaces, ExitCode.FINE, server, client))
         .containsPattern("(?s)recorded +([4-9]|\\d\\d) requests.*equal +\\1 datagrams")
         .contains("on plain Linux the client succeeded");
   }

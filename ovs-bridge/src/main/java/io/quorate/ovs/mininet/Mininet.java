@@ -322,4 +322,14 @@ public final class Mininet {
       return false; // It has ended meanwhile.
     }
   }
+
+  /** True if a host has a server that {@code quorate preload} has started for this port. */
+  public static boolean hasPreloadedServer(int port) {
+    return hostProcesses().keySet().stream()
+        .flatMap(pid -> RunningProcess.in(PROC.resolve(pid + "/ns/net")).stream())
+        .map(each -> List.of(RunningProcess.read(each.pid(), "environ").split("\0", -1)))
+        .filter(variables -> variables.contains("SERVICE_PORT=" + port))
+        .flatMap(List::stream)
+        .anyMatch(each -> each.startsWith("LD_PRELOAD=") && each.contains("libquorate-"));
+  }
 }

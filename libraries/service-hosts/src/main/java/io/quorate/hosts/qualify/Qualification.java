@@ -394,14 +394,14 @@ public final class Qualification {
     Verdict remedy = concluded(own -> underLibrary(own, true));
     if (remedy.answer() == Answer.FINE) {
       findings.say(
-          "helps", "--deterministic, with which the client succeeded and three copies agreed");
+          "helps", "deterministic mode, in which the client succeeded and three copies agreed");
       findings.advise();
-      return findings.end(Answer.NEEDS_LIBRARY, "cannot be replicated without --deterministic");
+      return findings.end(Answer.NEEDS_LIBRARY, "cannot be replicated with --no-deterministic");
     }
     if (!remedy.causes().isEmpty() && remedy.causes().equals(findings.causes())) {
-      findings.say("tried", "--deterministic, with which copies differ for the same cause");
+      findings.say("tried", "deterministic mode, in which copies differ for the same cause");
     } else {
-      findings.say("tried", "--deterministic, which was not seen to help:");
+      findings.say("tried", "deterministic mode, which was not seen to help:");
       findings.quote(remedy);
     }
     return cannot(findings);

@@ -79,7 +79,7 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
     if (!Enclosure.isInside() && !subject.isDeterministic()) {
       throw new OperationFailure(
           "comparing plain copies needs iproute2, and namespaces, which this machine may allow only to"
-              + " root; with --deterministic or --tcp, qualify needs neither");
+              + " root; without --no-deterministic, qualify needs neither");
     }
     return Enclosure.isInside() && !subject.isTcp()
         ? new NamespaceLab(subject)

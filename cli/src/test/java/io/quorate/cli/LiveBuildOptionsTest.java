@@ -1,0 +1,45 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** {@code live up}, {@code live join} and {@code live run} choose a server's mode in one place. */
+final class LiveBuildOptionsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "--server=shop, false, true",
+    "--server=shop --no-deterministic, false, false",
+    "--server=shop, true, false",
+    "--server=shop --tcp, true, true",
+    "--no-record, false, false"
+  })
+  void aServerIsDeterministicUnlessTheUserOrItsLogSaysOtherwise(
+      String words, boolean hasPlainLog, boolean isDeterministic) {
+    assertThat(parsed(words).launch(false, hasPlainLog).hosts().isDeterministic())
+        .isEqualTo(isDeterministic);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--tcp, contradicts --deterministic and --tcp",
+    "--deterministic, contradicts --deterministic and --tcp",
+    "--ignore-seccomp, needs deterministic mode",
+    "--revision=4, needs deterministic mode"
+  })
+  void anOptionOfDeterministicModeIsRefusedOnlyOutsideIt(String option, String words) {
+    LiveBuildOptions plain = parsed("--server=shop --no-deterministic " + option);
+
+    assertThatThrownBy(() -> plain.launch(false, false)).hasMessageContaining(words);
+    assertThat(parsed("--server=shop " + option).launch(false, false).hosts().isDeterministic())
+        .isTrue();
+  }
+
+  private static LiveBuildOptions parsed(String words) {
+    return CommandLine.populateCommand(
+        new LiveBuildOptions(), (words + " --criu=none").split(" ", -1));
+  }
+}
