@@ -292,6 +292,11 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
   }
 
   @Override
+  public void checkImage(String file, Consumer<String> done) {
+    checkFiles(0, file, done);
+  }
+
+  @Override
   public void load(Host host, String file, Consumer<String> done) {
     command(
         host,

@@ -29,6 +29,9 @@ public sealed interface ServerRequest {
   /** Puts the image that was taken into such a file. */
   record FinishSave(String host, Path file) implements OfState {}
 
+  /** Verifies that the file is an intact image. {@code host} may be any host on this machine. */
+  record CheckImage(String host, Path file) implements OfState {}
+
   /**
    * Ends the server of this process id in order, and copies its folder to {@code files} below the
    * {@link #link}. Only root can make that link, whereas switch processes can send requests too.

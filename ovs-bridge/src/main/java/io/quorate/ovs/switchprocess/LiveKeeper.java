@@ -116,6 +116,18 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
   }
 
   @Override
+  public void checkImage(String file, Consumer<String> done) {
+    Path path = files.release(file);
+    beside(
+        () ->
+            sockets.keySet().stream()
+                .findFirst()
+                .map(host -> new ServerRequest.CheckImage(host, path).send(runDirectory))
+                .orElse(""),
+        done);
+  }
+
+  @Override
   public void load(Host host, String file, Consumer<String> done) {
     send(new ServerRequest.Load(host.name(), files.release(file)), done);
   }

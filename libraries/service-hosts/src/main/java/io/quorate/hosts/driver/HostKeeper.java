@@ -100,6 +100,11 @@ public interface HostKeeper {
     done.accept("");
   }
 
+  /** Checks that an image, which has come from another member, is intact. */
+  default void checkImage(String file, Consumer<String> done) {
+    done.accept("");
+  }
+
   /**
    * Gives an empty server the state in that file, which may come from another host. Fails if an
    * image is damaged.

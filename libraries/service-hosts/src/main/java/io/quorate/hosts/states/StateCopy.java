@@ -56,6 +56,9 @@ public final class StateCopy {
   /** How many downloads of the archive of a server's data files have arrived damaged. */
   private int refusals;
 
+  /** The offset of the image that has last arrived damaged; 0 once an intact one has arrived. */
+  private long damaged;
+
   StateCopy(
       Site site,
       PacketLog log,
@@ -109,9 +112,7 @@ public final class StateCopy {
               && (isUnchecked ? times.isDue(log.end()) : times.isFarOverdue(log.end()));
       least =
           isOld
-              ? Math.max(
-                  log.start(),
-                  Math.max(states.newest().offset(), states.newestAside().offset()) + 1)
+              ? Math.max(log.start(), Math.max(states.newest().offset(), failed()) + 1)
               : Long.MAX_VALUE;
       searchNs = Long.MAX_VALUE;
     }
@@ -172,8 +173,12 @@ public final class StateCopy {
     if (point > 0) {
       return new Note.FilesWanted(point, from);
     }
-    return new Note.StateWanted(
-        least, state, from, states.newestAside().offset(), states.origin() != null);
+    return new Note.StateWanted(least, state, from, failed(), states.origin() != null);
+  }
+
+  /** The offset of the newest state that was of no use here. */
+  private long failed() {
+    return Math.max(damaged, states.newestAside().offset());
   }
 
   private Note request() {
@@ -279,14 +284,23 @@ public final class StateCopy {
     return isSyncing;
   }
 
+  /** The log is trimmed behind the states that are here, so a damaged copy must not count. */
   private void checkAndSync() {
     FilesKeeper keeper = site.setup.keeper().filesKeeper();
     Runnable sync = () -> states.sync(COPYING, this::finish);
-    if (point == 0 || keeper == null) {
+    if (point == 0 && states.areImages()) {
+      site.setup.keeper().checkImage(COPYING, answer(sync, this::refuseImage));
+    } else if (point == 0 || keeper == null) {
       sync.run();
     } else {
       keeper.checkFiles(point, COPYING, answer(sync, this::abandon));
     }
+  }
+
+  private void refuseImage() {
+    damaged = copying.offset();
+    tries++;
+    abandon();
   }
 
   private Consumer<String> answer(Runnable onSuccess, Runnable onFailure) {
@@ -330,6 +344,7 @@ public final class StateCopy {
       serverFiles.adopt(COPYING, point);
     } else {
       tries = states.newestAside().offset() == 0 ? 0 : tries + 1;
+      damaged = 0;
       states.adopt(COPYING, copying);
     }
     copying = State.EMPTY;

@@ -132,6 +132,8 @@ public final class MachineServers implements UserServers {
       case ServerRequest.Save(String _, Path file) -> host.inTurn(() -> save(host, image, file));
       case ServerRequest.FinishSave(String _, Path file) ->
           Objects.requireNonNull(image, "the fabric has no images").finish(file);
+      case ServerRequest.CheckImage(String _, Path file) ->
+          Objects.requireNonNull(image, "the fabric has no images").check(file);
       case ServerRequest.Load(String _, Path file) -> host.inTurn(() -> load(host, image, file));
       case ServerRequest.Backup backup -> host.inTurn(() -> backUp(host, backup));
       case ServerRequest.SaveFiles save when save.socket() == FilesKeeper.CHOSEN_FILES ->

@@ -122,6 +122,13 @@ final class ServerImages {
     PrivateFolders.remove(saving);
   }
 
+  /** Throws unless the whole image is authentic. */
+  void check(Path file) throws IOException {
+    try (InputStream from = files.read(file)) {
+      seal.open(from, OutputStream.nullOutputStream());
+    }
+  }
+
   /** Touches the server only when the whole image has proved to be authentic. */
   void load(long server, Path file) throws IOException {
     try (InputStream from = files.read(file)) {
