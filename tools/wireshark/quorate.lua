@@ -378,7 +378,8 @@ local function info_text(tvb, ethertype)
     say(SLOT_WORD[ethertype], tostring(tvb(20, 8):uint64()))
   end
   if bit.band(tvb(3, 1):uint(), NOOP) ~= 0 then
-    words[#words + 1] = "no-op"
+    local is_range = tvb(2, 1):uint() == 3
+    words[#words + 1] = is_range and "no-op for " .. tostring(tvb(36, 8):uint64() + 1) .. " slots" or "no-op"
   elseif bit.band(tvb(3, 1):uint(), BATCH) ~= 0 then
     words[#words + 1] = "batch"
   elseif HAS_SESSION[ethertype] then

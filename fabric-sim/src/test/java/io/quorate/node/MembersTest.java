@@ -91,6 +91,28 @@ final class MembersTest {
   }
 
   @Test
+  void aChangeDelaysACommandByAFewRoundTripsAndSyncs() {
+    cluster.found();
+    cluster.start(4);
+    cluster.propose(1, "x");
+    long usualNs = timeOfACommand();
+
+    CompletableFuture<Void> replaced = cluster.group(1).replace(3, 4, address(4));
+
+    while (!replaced.isDone()) {
+      assertThat(timeOfACommand()).isLessThan(10 * usualNs);
+    }
+    cluster.get(replaced);
+  }
+
+  /** At least one round trip and one sync. */
+  private long timeOfACommand() {
+    long beganNs = cluster.nowNs();
+    cluster.propose(1, "x");
+    return cluster.nowNs() - beganNs;
+  }
+
+  @Test
   void aGroupGrowsFromOneMemberAndShrinksToAnother() {
     cluster.founders = List.of(1);
     cluster.settings = config -> config.withAutoCreate(false);

@@ -54,7 +54,8 @@ public sealed interface Effect {
 
   /**
    * A value is delivered: exactly once in a replica's life, in slot order, without gaps except for
-   * {@link Installed}. Only an {@link Execution.Outcome#EXECUTED} value is to be acted on.
+   * {@link Installed} and the further slots of a {@linkplain Value#isRange range}. Only an {@link
+   * Execution.Outcome#EXECUTED} value is to be acted on.
    *
    * @param slot the value's slot; those of a batch have the same one
    * @param index of the value in its slot, from 0
@@ -69,6 +70,11 @@ public sealed interface Effect {
     /** Delivers a slot's only value. */
     public Deliver(long slot, Value value, Execution.Outcome outcome, long stateDigest) {
       this(slot, 0, true, value, outcome, stateDigest);
+    }
+
+    /** The slot of the next delivery. */
+    public long nextSlot() {
+      return last ? slot + value.slots() : slot;
     }
   }
 

@@ -1,10 +1,12 @@
 package io.quorate.paxos;
 
 import io.quorate.paxos.consensus.Acceptor;
+import io.quorate.paxos.consensus.HighestVotes;
 import io.quorate.paxos.consensus.Learner;
 import io.quorate.paxos.consensus.Member;
 import io.quorate.paxos.machine.SnapshotBytes;
 import io.quorate.paxos.membership.SharedRules;
+import io.quorate.paxos.message.Message.Vote;
 import io.quorate.paxos.state.Epochs;
 import io.quorate.paxos.state.MemberIndex;
 import io.quorate.paxos.store.StoreRecord.Checkpoint;
@@ -13,8 +15,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a <em>new</em> group from the surviving stores of a durable group that has lost its quorum,
@@ -68,14 +70,13 @@ public final class Rebuild {
   private static List<QuorumSystem> changesUnderWay(List<Replica> survivors) {
     Member furthest = furthest(survivors).member();
     List<QuorumSystem> found = new ArrayList<>();
-    for (long slot = furthest.learner().nextSlot(); slot < end(survivors); slot++) {
-      Value value = valueFor(survivors, slot);
-      Configuration next =
-          value == null || !value.isChange() ? null : ConfigurationFormat.read(value.bytes());
-      if (next != null && furthest.configurations().objection(next, slot) == null) {
-        found.add(furthest.configurations().quorumsOf(next));
-      }
-    }
+    undelivered(survivors)
+        .forEach((slot, value) -> {
+          Configuration next = value.isChange() ? ConfigurationFormat.read(value.bytes()) : null;
+          if (next != null && furthest.configurations().objection(next, slot) == null) {
+            found.add(furthest.configurations().quorumsOf(next));
+          }
+        });
     return found;
   }
 
@@ -183,39 +184,29 @@ public final class Rebuild {
   /** What is not delivered yet, as votes in a ballot whose owner has asked all survivors. */
   private static List<Held> held(List<Replica> survivors, Ballot ballot) {
     List<Held> held = new ArrayList<>();
-    for (long slot = furthest(survivors).nextSlot(); slot < end(survivors); slot++) {
-      Value value = valueFor(survivors, slot);
-      if (value != null) {
-        held.add(new Held(slot, ballot, value.isChange() ? Value.NOOP : value, null));
-      }
-    }
+    undelivered(survivors)
+        .forEach((slot, value) ->
+            held.add(new Held(slot, ballot, value.isChange() ? Value.NOOP : value, null)));
     return held;
   }
 
-  /** One more than the highest slot of which any survivor knows anything. */
-  private static long end(List<Replica> survivors) {
-    long end = 0;
-    for (Replica each : survivors) {
-      Member member = each.member();
-      end = Math.max(end, Math.max(member.acceptor().votesEnd(), member.learner().end()));
-    }
-    return end;
-  }
-
-  private static @Nullable Value valueFor(List<Replica> survivors, long slot) {
-    Value value = null;
-    long highest = Ballot.NONE;
+  /** By slot, what a leader with the promises of all survivors would propose. */
+  private static Map<Long, Value> undelivered(List<Replica> survivors) {
+    long from = furthest(survivors).nextSlot();
+    HighestVotes votes = new HighestVotes();
     for (Replica each : survivors) {
       Acceptor acceptor = each.member().acceptor();
       Learner learner = each.member().learner();
-      if (learner.chosen(slot) != null) {
-        return learner.chosen(slot);
-      }
-      if (acceptor.votedBallot(slot) > highest) {
-        highest = acceptor.votedBallot(slot);
-        value = acceptor.votedValue(slot);
+      for (long slot = from; slot < Math.max(acceptor.votesEnd(), learner.end()); slot++) {
+        Value chosen = learner.chosen(slot);
+        Value voted = acceptor.votedValue(slot);
+        if (chosen != null) {
+          votes.addChosen(slot, chosen);
+        } else if (voted != null) {
+          votes.add(new Vote(slot, Ballot.ofPacked(acceptor.votedBallot(slot)), voted));
+        }
       }
     }
-    return value;
+    return votes.from(from);
   }
 }

@@ -250,6 +250,15 @@ public final class Replica {
     parts.limitKeptValues(bytes);
   }
 
+  /**
+   * Sets whether this replica, as a leader, ends a configuration with one range of no-ops, which is
+   * the default. Turn that off while a member cannot read wire version 3: each slot then gets a
+   * no-op of its own.
+   */
+  public void useRanges(boolean areUsed) {
+    parts.transition.useRanges(areUsed);
+  }
+
   /** Wraps a message of this replica for the wire. */
   public Envelope envelope(Message message) {
     return new Envelope(config().group(), clusterId(), config().self(), incarnation(), message);

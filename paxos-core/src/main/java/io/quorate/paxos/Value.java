@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a slot is filled with: opaque bytes of a client, named by session and sequence, several of
- * these as a batch, or a no-op that fills a gap.
+ * these as a batch, or a no-op that fills a gap or a range of slots.
  *
  * <p>The bytes belong to the value once it is made: nobody changes them afterwards.
  */
@@ -16,8 +16,13 @@ public sealed class Value {
   // A value's kind is its class: a field for it would make every value eight bytes longer.
 
   private static final class Noop extends Value {
-    Noop() {
-      super(0, 0, NO_BYTES);
+    Noop(int slots) {
+      super(0, slots - 1, NO_BYTES);
+    }
+
+    @Override
+    public int slots() {
+      return (int) sequence() + 1;
     }
   }
 
@@ -79,7 +84,7 @@ public sealed class Value {
   private static final byte[] NO_BYTES = {};
 
   /** Fills a slot for which no client's value is known. */
-  public static final Value NOOP = new Noop();
+  public static final Value NOOP = new Noop(1);
 
   private final long session;
   private final long sequence;
@@ -89,6 +94,19 @@ public sealed class Value {
     this.session = session;
     this.sequence = sequence;
     this.bytes = bytes;
+  }
+
+  /**
+   * A no-op that fills its own slot and those that follow. Its sequence is the number of the
+   * latter.
+   *
+   * @param slots 1 to {@value Limits#WINDOW_SLOTS_MOST}
+   */
+  public static Value noop(long slots) {
+    if (slots < 1 || slots > Limits.WINDOW_SLOTS_MOST) {
+      throw new IllegalArgumentException("a no-op for " + slots + " slots");
+    }
+    return slots == 1 ? NOOP : new Noop((int) slots);
   }
 
   /**
@@ -142,6 +160,16 @@ public sealed class Value {
     return new Change(session, sequence, bytes);
   }
 
+  /** The consecutive slots that it fills: 1, except for a range. */
+  public int slots() {
+    return 1;
+  }
+
+  /** True for a no-op that fills several slots. */
+  public boolean isRange() {
+    return slots() > 1;
+  }
+
   public boolean isNoop() {
     return this instanceof Noop;
   }
@@ -188,7 +216,7 @@ public sealed class Value {
   @Override
   public final String toString() {
     if (isNoop()) {
-      return "noop";
+      return isRange() ? "noop for " + slots() + " slots" : "noop";
     }
     return isBatch()
         ? "batch " + parts()

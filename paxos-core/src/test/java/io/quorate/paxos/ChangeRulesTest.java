@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What one member does about a change of the members. Nodes 1 to 3 begin, and the window has four
- * slots. So a change that is chosen in slot 0 governs the slots from 5 on.
+ * slots. So a change that is chosen in slot 0 governs the slots from 5 on. {@link RangesTest} has
+ * the rules of ranges; here each slot gets its own no-op.
  */
 final class ChangeRulesTest {
 
@@ -38,7 +39,7 @@ final class ChangeRulesTest {
   private static final Ballot OF_2 = new Ballot(1, 2);
 
   private static Solo node(int self) {
-    return new Solo(Setup.of(5).beginners(3).windowSlots(4).machine(true), self);
+    return new Solo(Setup.of(5).beginners(3).windowSlots(4).machine(true).ranges(false), self);
   }
 
   /** Node 2, which has found the change in slot 0 when it was elected. */

@@ -106,7 +106,7 @@ final class ReadsDuringChangesTest {
    */
   @Test
   void aReadThatOnlyFormerMembersCouldConfirmHoldsNobodyUp() {
-    Cluster c = cluster(Setup.of(5).pipeline(1, 1));
+    Cluster c = cluster(Setup.of(5).pipeline(1, 1).ranges(false));
     run(c, 0, 2);
     c.propose(1, 7, 1, "put k v");
     run(c, 0, 10);

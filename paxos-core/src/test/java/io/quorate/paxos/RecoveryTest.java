@@ -209,6 +209,10 @@ final class RecoveryTest {
     c.stabilize();
     c.tick(1, 5);
     c.stabilize();
+    for (int slot = 2; slot < 6; slot++) {
+      c.propose(1, 8, slot, "put j " + slot);
+      c.stabilize();
+    }
     c.tick(1, REPEAT - 5);
     c.deliver("PREPARE 1->2");
     c.deliver("PROMISE 2->1");
@@ -253,7 +257,7 @@ final class RecoveryTest {
     c.deliver("RECOVER 2->4");
     c.deliver("RECOVERED 4->2");
     c.deliver("REPAIR");
-    c.deliver("PIECE");
+    c.deliver("CHOSEN");
     assertThat(c.replica(2).nextSlot()).as("it knows of the change").isEqualTo(2);
 
     c.isolate(2);
@@ -282,8 +286,8 @@ final class RecoveryTest {
    */
   @Test
   void noSlotOfTheNextConfigurationIsOpenBeforeEnoughFormerMembersKnowOfTheChange() {
-    Cluster c =
-        new Cluster(Setup.of(5).beginners(3).windowSlots(4).durability(Durability.VOLATILE));
+    Setup setup = Setup.of(5).beginners(3).windowSlots(4).durability(Durability.VOLATILE);
+    Cluster c = new Cluster(setup.ranges(false));
     c.stabilize();
     List<Integer> next = List.of(1, 4, 5);
     c.change(1, 1, new Configuration(1, next, next, Quorums.majority(3)));

@@ -68,7 +68,11 @@ final class TransitionTest {
     c.stabilize();
     c.tick(1, 5);
     c.stabilize();
-    assertThat(c.replica(1).nextSlot()).as("no-ops up to where it begins").isEqualTo(6);
+    for (int slot = 2; slot < 6; slot++) {
+      c.propose(1, 8, slot, "put j " + slot);
+      c.stabilize();
+    }
+    assertThat(c.replica(1).nextSlot()).as("clients use the slots up to its first").isEqualTo(6);
     assertThat(c.propose(1, 7, 2, "put k w"))
         .as("slot 6 is the next configuration's")
         .singleElement()
@@ -96,7 +100,8 @@ final class TransitionTest {
   void whatWasFoundBehindAnotherChangeIsProposedAnewToTheLast() {
     int window = 512;
     int behind = 300;
-    Cluster wide = new Cluster(Setup.of(4).beginners(3).windowSlots(window).machine(true));
+    Cluster wide =
+        new Cluster(Setup.of(4).beginners(3).windowSlots(window).machine(true).ranges(false));
     wide.stabilize();
     wide.propose(1, 7, 1, "put k first");
     wide.stabilize();

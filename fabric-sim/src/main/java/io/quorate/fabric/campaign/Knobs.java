@@ -49,7 +49,6 @@ public final class Knobs {
   private static final int SESSIONS_MAX = 16;
   private static final int CROWDED_ONE_IN = 4;
   private static final int CROWDED_SLOTS = 4;
-  private static final int CHANGING_SLOTS_MAX = 128;
   private static final int CROWD_LEAST = 6;
   private static final int LONG_VALUE_BYTES = 50;
   private static final int VALUE_SCALES = 3;
@@ -244,16 +243,14 @@ public final class Knobs {
 
   /**
    * Service hosts are given up once their switch needs a snapshot, so they mostly get a large
-   * window. A change of the group fills its window with no-ops.
+   * window.
    */
   private int tightWindowSlots(PaxosGroup written, boolean hasHosts) {
     boolean prefersLarge = hasHosts || written.durability() == Durability.VOLATILE;
     if (crowd.nextInt(3) < (prefersLarge ? 1 : 2)) {
       return CROWDED_SLOTS << crowd.nextInt(2);
     }
-    return written.hasReserve()
-        ? Math.min(written.windowSlots(), CHANGING_SLOTS_MAX)
-        : written.windowSlots();
+    return written.windowSlots();
   }
 
   private int windowSlots(PaxosGroup written) {

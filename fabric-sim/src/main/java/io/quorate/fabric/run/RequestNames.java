@@ -265,7 +265,7 @@ final class RequestNames implements TraceLog {
   /** Names any value. */
   String describe(Value value) {
     if (value.isNoop()) {
-      return "no-op";
+      return PaxosLabels.noop(value);
     }
     if (!of(value).isEmpty()) {
       List<Value> parts = value.parts();

@@ -350,7 +350,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
       if (record instanceof StoreRecord.Checkpoint checkpoint) {
         nextSlot = checkpoint.nextSlot();
       } else if (record instanceof StoreRecord.Delivered delivered) {
-        nextSlot = delivered.slot() + 1;
+        nextSlot = delivered.nextSlot();
       }
     }
     digest.add(RecordKind.CONDITION, at.node(), simulator.nowNs(), "disk exchanged");

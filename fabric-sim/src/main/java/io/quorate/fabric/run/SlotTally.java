@@ -20,9 +20,9 @@ final class SlotTally {
     if (delivery.slot() < slots) {
       return false;
     }
-    slots = delivery.last() ? delivery.slot() + 1 : slots;
+    slots = delivery.last() ? delivery.nextSlot() : slots;
     batched += delivery.index() == 0 && delivery.last() ? 0 : 1;
-    noops += delivery.outcome() == Execution.Outcome.NOOP ? 1 : 0;
+    noops += delivery.outcome() == Execution.Outcome.NOOP ? delivery.value().slots() : 0;
     repeated += delivery.outcome() == Execution.Outcome.REPEATED ? 1 : 0;
     return true;
   }

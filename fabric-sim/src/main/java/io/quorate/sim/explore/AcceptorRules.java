@@ -80,7 +80,7 @@ final class AcceptorRules {
 
   private void decide(StoreRecord.Delivered delivered, List<Past.Fact> facts) {
     long slot = delivered.slot();
-    advance(slot);
+    advance(slot, delivered.nextSlot());
     PaxosPast.Cast own = votes.get(slot);
     Value value = delivered.value() == null && own != null ? own.value() : delivered.value();
     if (value == null) {
@@ -89,7 +89,7 @@ final class AcceptorRules {
     facts.add(new PaxosPast.Learned(node, slot, value));
   }
 
-  private void advance(long slot) {
+  private void advance(long slot, long nextSlot) {
     if (slot != deliveredBelow) {
       throw new BrokenRule(
           Invariant.DELIVERY_ORDER
@@ -100,13 +100,13 @@ final class AcceptorRules {
               .inSlot(slot)
               .inSlot(deliveredBelow));
     }
-    deliveredBelow++;
+    deliveredBelow = nextSlot;
   }
 
   /** Checks the last value of a slot, or its only one. */
-  void delivered(long slot) {
+  void delivered(long slot, long nextSlot) {
     if (isVolatile) {
-      advance(slot);
+      advance(slot, nextSlot);
     } else if (slot >= deliveredBelow) {
       throw notStored("the delivery of slot " + slot, slot);
     }

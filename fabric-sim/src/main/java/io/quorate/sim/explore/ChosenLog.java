@@ -28,7 +28,7 @@ final class ChosenLog {
   private final NavigableMap<Long, Configuration> configurations = new TreeMap<>();
 
   /** By slot, a vote of the lowest ballot that has chosen. */
-  private final Map<Long, Cast> chosen = new TreeMap<>();
+  private final NavigableMap<Long, Cast> chosen = new TreeMap<>();
 
   ChosenLog(Configuration first, int window, Collection<Cast> votes) {
     this.window = window;
@@ -75,6 +75,19 @@ final class ChosenLog {
     }
   }
 
+  /** A vote for the chosen range that begins before this slot and fills it; null if none does. */
+  @Nullable Cast rangeAround(long slot) {
+    return chosen.values().stream()
+        .filter(vote -> vote.slot() < slot && slot < vote.slot() + vote.value().slots())
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** True if the slots of the vote belong to more than one configuration. */
+  boolean crossesConfigurations(Cast vote) {
+    return configurations.floorKey(vote.slot() + vote.value().slots() - 1) > vote.slot();
+  }
+
   /** A vote for the slot's chosen value; null if none is chosen. */
   @Nullable Cast at(long slot) {
     return chosen.get(slot);
@@ -87,10 +100,15 @@ final class ChosenLog {
   /** The first slot in which nothing is chosen. */
   long end() {
     long slot = 0;
-    while (chosen.containsKey(slot)) {
-      slot++;
+    for (Cast vote = chosen.get(slot); vote != null; vote = chosen.get(slot)) {
+      slot += vote.value().slots();
     }
     return slot;
+  }
+
+  /** A vote for the last value before {@link #end}, which must not be 0. */
+  Cast last() {
+    return Objects.requireNonNull(chosen.lowerEntry(end())).getValue();
   }
 
   /** The numbers of the writes that precede a place in a slot, each where it comes first. */

@@ -63,6 +63,12 @@ public enum NamedScope {
           .withWindow(1)
           .after(suspicion())
           .withChanges(List.of(List.of(2, 3)))),
+  RANGE(
+      scope(0, 1)
+          .only(TIMEOUT, 2)
+          .withWindow(2)
+          .after(suspicion())
+          .withChanges(List.of(List.of(2, 3)))),
   REPLACEMENT(
       scope(1, 2)
           .only(TIMEOUT, 1)

@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -104,6 +103,7 @@ record PaxosPast(Configuration first, int window, Set<Cast> votes, Map<Long, Int
     PaxosPast next = new PaxosPast(first, window, more, reads);
     ChosenLog log = next.log();
     more.forEach(each -> requireChosenValue(each, log));
+    more.forEach(each -> requireSoundRanges(each, log));
     return next;
   }
 
@@ -135,6 +135,28 @@ record PaxosPast(Configuration first, int window, Set<Cast> votes, Map<Long, Int
                           vote.slot(), name(chosen), chosen.ballot(), vote.ballot(), name(vote)))
               .inSlot(vote.slot()),
           chosen.value(),
+          vote.value());
+    }
+  }
+
+  private static void requireSoundRanges(Cast vote, ChosenLog log) {
+    if (log.crossesConfigurations(vote)) {
+      throw broken(
+          Invariant.ACTIVATION_RULE
+              .broken(
+                  "the range of no-ops in slot %s reaches into the next configuration"
+                      .formatted(vote.slot()))
+              .inSlot(vote.slot()));
+    }
+    Cast range = log.rangeAround(vote.slot());
+    if (range != null
+        && (range.ballot().compareTo(vote.ballot()) <= 0 || log.at(vote.slot()) != null)) {
+      throw broken(
+          Invariant.CHOSEN_STAYS_CHOSEN
+              .broken(
+                  "slot %s: a range of no-ops was chosen in %s, and %s proposes %s"
+                      .formatted(vote.slot(), range.ballot(), vote.ballot(), name(vote)))
+              .inSlot(vote.slot()),
           vote.value());
     }
   }
@@ -278,7 +300,7 @@ record PaxosPast(Configuration first, int window, Set<Cast> votes, Map<Long, Int
           reply);
     }
     if (ClientValues.isRead(reply) && shown.size() < reads.getOrDefault(reply.sequence(), 0)) {
-      Cast last = Objects.requireNonNull(log.at(log.end() - 1));
+      Cast last = log.last();
       Value missed = ClientValues.write(writes.get(shown.size()));
       throw broken(
           Invariant.FRESH_READS

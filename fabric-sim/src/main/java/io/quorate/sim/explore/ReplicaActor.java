@@ -148,7 +148,7 @@ final class ReplicaActor implements Actor {
       case Install(long slot) -> rules.installed(slot);
       case Establish(Past.Fact fact) -> {
         if (fact instanceof PaxosPast.Delivered(int _, Effect.Deliver done) && done.last()) {
-          rules.delivered(done.slot());
+          rules.delivered(done.slot(), done.nextSlot());
         }
         facts.add(fact);
       }

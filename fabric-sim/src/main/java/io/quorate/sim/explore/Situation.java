@@ -32,6 +32,8 @@ public enum Situation {
   WRAPPED_WINDOW,
   /** A snapshot is installed. */
   SNAPSHOT,
+  /** A range of no-ops is delivered. */
+  RANGE,
   CHANGE_IN_FORCE,
   /** A member restores its state from its disk. */
   RESTART_FROM_DISK,
@@ -82,6 +84,7 @@ public enum Situation {
 
   private static void addOfDelivery(Effect.Deliver delivery, Replica after, Set<Situation> found) {
     found.add(DELIVERY);
+    RANGE.addIf(delivery.value().isRange(), found);
     BATCH.addIf(delivery.index() > 0, found);
     REPEATED_REQUEST.addIf(delivery.outcome() == Outcome.REPEATED, found);
     WRAPPED_WINDOW.addIf(delivery.slot() >= after.config().limits().windowSlots(), found);

@@ -114,7 +114,7 @@ public final class Activation implements Observer {
     if (message instanceof Message.Learn learn) {
       voted(node, learn.slot());
     } else if (message instanceof Message.Accept accept) {
-      proposed(accept.ballot(), accept.slot());
+      proposed(accept.ballot(), accept.slot() + accept.value().slots() - 1);
     }
   }
 

@@ -42,7 +42,7 @@ public final class BoundedMemory implements Observer {
 
   @Override
   public void delivered(int node, Effect.Deliver delivery) {
-    reached(node, delivery.slot() + 1);
+    reached(node, delivery.slot() + delivery.value().slots());
   }
 
   @Override
@@ -65,6 +65,8 @@ public final class BoundedMemory implements Observer {
   public void sent(int node, int to, Message message) {
     if (message instanceof Message.Learn learn) {
       voted(node, learn.slot());
+    } else if (message instanceof Message.Accept accept && accept.value().isRange()) {
+      voted(node, accept.slot() + accept.value().slots() - 1);
     } else if (message instanceof Message.Trust trust) {
       told(node, trust.watermark());
     } else if (message instanceof Message.Promise promise) {

@@ -19,7 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SequencedSet;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sees what is chosen before any replica knows it: a value is chosen when a quorum has voted for it
@@ -80,6 +83,10 @@ public final class ChosenValues implements Observer {
   private final Map<Integer, Ballot> promised = new LinkedHashMap<>();
 
   private final SequenceMap<Chosen> chosen = new SequenceMap<>();
+
+  /** The chosen ranges, by their first slots. */
+  private final NavigableMap<Long, Chosen> ranges = new TreeMap<>();
+
   private final ArrayDeque<Early> early = new ArrayDeque<>();
 
   /** The batch of which a value was delivered last, and its values. */
@@ -138,10 +145,11 @@ public final class ChosenValues implements Observer {
 
   private void proposed(Message.Accept accept) {
     addProposal(accept.ballot(), accept.slot(), accept.value());
-    Chosen already = chosen.get(accept.slot());
+    Chosen range = rangeAround(accept.slot());
+    Chosen already = range == null ? chosen.get(accept.slot()) : range;
     if (already != null
         && accept.ballot().compareTo(already.ballot()) > 0
-        && !accept.value().equals(already.value())) {
+        && (range != null || !accept.value().equals(already.value()))) {
       report.violation(
           Invariant.CHOSEN_STAYS_CHOSEN
               .broken(
@@ -161,6 +169,34 @@ public final class ChosenValues implements Observer {
               .inSlot(accept.slot())
               .about(already.value())
               .about(accept.value()));
+    }
+  }
+
+  /** The chosen range that begins before this slot and fills it; null if there is none. */
+  private @Nullable Chosen rangeAround(long slot) {
+    Map.Entry<Long, Chosen> range = ranges.lowerEntry(slot);
+    boolean fills = range != null && slot < range.getKey() + range.getValue().value().slots();
+    return fills ? range.getValue() : null;
+  }
+
+  private void choose(long slot, Chosen value) {
+    chosen.put(slot, value);
+    if (value.value().isRange()) {
+      ranges.put(slot, value);
+    }
+    for (long each = slot; each < slot + value.value().slots(); each++) {
+      Chosen own = chosen.get(each);
+      Chosen range = own == null ? null : rangeAround(each);
+      if (own != null && range != null) {
+        report.violation(
+            Invariant.CHOSEN_STAYS_CHOSEN
+                .broken(
+                    "slot %s: %s is chosen in %s, inside a range of no-ops that is chosen in %s"
+                        .formatted(each, ValueText.of(own.value()), own.ballot(), range.ballot()))
+                .inSlot(each)
+                .about(own.value()));
+        return;
+      }
     }
   }
 
@@ -221,7 +257,7 @@ public final class ChosenValues implements Observer {
       for (Cast cast : casts) {
         voters |= 1L << cast.node;
       }
-      chosen.put(learn.slot(), new Chosen(learn.ballot(), proposal.value(), voters));
+      choose(learn.slot(), new Chosen(learn.ballot(), proposal.value(), voters));
       casts.clear();
       listener.chosen(node, learn.slot(), learn.ballot());
     }

@@ -51,7 +51,7 @@ public final class ConfigurationLog implements Observer {
     if (delivery.slot() != next) {
       return;
     }
-    next += delivery.last() ? 1 : 0;
+    next = delivery.nextSlot();
     if (delivery.outcome() == Execution.Outcome.RECONFIGURED) {
       changed(node, delivery);
     }

@@ -27,7 +27,7 @@ public final class CurrentReads implements Observer {
   @Override
   public void delivered(int node, Effect.Deliver delivery) {
     if (delivery.outcome() == Execution.Outcome.EXECUTED) {
-      executedBelow = Math.max(executedBelow, delivery.slot() + 1);
+      executedBelow = Math.max(executedBelow, delivery.slot() + delivery.value().slots());
     }
   }
 

@@ -62,7 +62,8 @@ public final class HandOvers implements Observer {
   @Override
   public void delivered(int node, Effect.Deliver delivery) {
     if (delivery.last()) {
-      deliveredBelow[node] = Math.max(deliveredBelow[node], delivery.slot() + 1);
+      deliveredBelow[node] =
+          Math.max(deliveredBelow[node], delivery.slot() + delivery.value().slots());
     }
   }
 
@@ -76,7 +77,7 @@ public final class HandOvers implements Observer {
     Term term = terms[node];
     if (message instanceof Message.Accept accept) {
       term.turnTo(accept.ballot());
-      term.proposedBelow = Math.max(term.proposedBelow, accept.slot() + 1);
+      term.proposedBelow = Math.max(term.proposedBelow, accept.slot() + accept.value().slots());
     } else if (message instanceof Message.Trust trust && to == 0) {
       term.turnTo(trust.ballot());
       term.heartbeats++;

@@ -12,7 +12,7 @@ final class NextSlots {
 
   void delivered(int node, Effect.Deliver delivery) {
     if (delivery.last()) {
-      goesOn(node, delivery.slot() + 1);
+      goesOn(node, delivery.nextSlot());
     }
   }
 

@@ -99,7 +99,7 @@ public final class StoredFirst implements Observer {
           }
           disk.votes.put(voted.slot(), voted.ballot());
         }
-        case StoreRecord.Delivered delivered -> disk.deliveredBelow = delivered.slot() + 1;
+        case StoreRecord.Delivered delivered -> disk.deliveredBelow = delivered.nextSlot();
         case StoreRecord.Checkpoint checkpoint -> {
           disk.promised = checkpoint.promised();
           disk.deliveredBelow = checkpoint.nextSlot();

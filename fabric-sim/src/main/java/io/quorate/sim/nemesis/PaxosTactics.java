@@ -21,7 +21,6 @@ import java.util.random.RandomGenerator;
 /** Tactics with what only the shipped protocol has: hand-overs, reads, changes, and lost disks. */
 final class PaxosTactics {
   private static final int DRAWS_MAX = 64;
-  private static final int RENEWAL_SLOTS_MAX = 128;
   private static final int COPIES = 8;
   private static final int LOSSES = 6;
   private static final String PREPARE = Message.Prepare.class.getSimpleName();
@@ -152,10 +151,8 @@ final class PaxosTactics {
     restoreTheGroup();
   }
 
-  /** A change of the group fills its window with no-ops, so a large window would take too long. */
   boolean canRenewAVote() {
     return fabric.others().isEmpty()
-        && group.windowSlots() <= RENEWAL_SLOTS_MAX
         && DiskTolerance.dispensable(fabric, List.of()).containsAll(group.acceptors());
   }
 

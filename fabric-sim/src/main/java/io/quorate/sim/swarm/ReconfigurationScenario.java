@@ -17,9 +17,6 @@ final class ReconfigurationScenario {
   private static final int SCENE_ONE_IN = 4;
   private static final int TENTHS = 10;
 
-  /** Bounds the slots filled in all, since each change fills one window. */
-  private static final int FILLED_SLOTS = 1 << 13;
-
   private final PaxosGroup group;
   private final Targets targets;
   private final FaultRandom random;
@@ -57,10 +54,8 @@ final class ReconfigurationScenario {
               : new Fault.Delay(link.name(), farNs);
       script.add(startNs, endNs - startNs, fault);
     }
-    int left = Math.max(2, FILLED_SLOTS / group.windowSlots());
     boolean grows = true;
-    for (long atNs = startNs + ticks(5, 40); atNs < endNs && left > 0; atNs += ticks(20, 80)) {
-      left--;
+    for (long atNs = startNs + ticks(5, 40); atNs < endNs; atNs += ticks(20, 80)) {
       List<String> acceptors = grows ? group.members() : group.acceptors();
       Change next = new Change.Whole(acceptors, group.members(), Change.DEFAULT, Change.DEFAULT);
       script.add(atNs, 0, new Fault.Reconfigure(group.id(), next));

@@ -93,17 +93,17 @@ final class AcceptorBugs {
                   "A new leader fills open slots with no-ops, whatever the votes.")
               .in(
                   "paxos/consensus/Candidate",
-                  "return vote == null ? Value.NOOP : vote.value();",
+                  "return highest.valueFor(slot);",
                   "return Value.NOOP;"),
           named(
                   "no-op-over-a-single-vote",
                   "A new leader ignores a vote that only one member has told it of.")
               .in(
                   "paxos/consensus/Candidate",
-                  "highest.merge(vote.slot(), vote, Candidate::higher);",
+                  "highest.add(vote);",
                   """
                   if (told.merge(vote.slot(), 1, Integer::sum) > 1) {
-                    highest.merge(vote.slot(), vote, Candidate::higher);
+                    highest.add(vote);
                   }
                   """)
               .in(
@@ -129,7 +129,7 @@ final class AcceptorBugs {
                   "A new leader gives slots out that it has just proposed old votes for.")
               .in(
                   "paxos/consensus/Proposer",
-                  "leadership.lead(elected.ballot(), end, out);",
+                  "leadership.lead(elected.ballot(), next, out);",
                   "leadership.lead(elected.ballot(), learner.nextSlot(), out);"),
           named(
                   "gaps-left-at-take-over",

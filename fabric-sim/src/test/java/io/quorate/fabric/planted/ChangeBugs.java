@@ -32,6 +32,17 @@ final class ChangeBugs {
                   "return configurations.endOf(leading.version());",
                   "return Long.MAX_VALUE;"),
           named(
+                  "range-a-slot-too-long",
+                  "The range that ends a configuration fills the next one's first slot too.")
+              .in(
+                  "paxos/membership/Transition",
+                  "Value.noop(configurations.newest().fromSlot() - slot)",
+                  "Value.noop(configurations.newest().fromSlot() - slot + 1)"),
+          named(
+                  "proposal-inside-a-range",
+                  "A new leader takes a range that it has found for a no-op in one slot.")
+              .in("paxos/consensus/Proposer", "next += value.slots();", "next++;"),
+          named(
                   "votes-of-strangers-counted",
                   "A learner counts the votes of members that are no acceptors in the slot.")
               .in(

@@ -14,8 +14,7 @@ final class MemoryBugs {
                   "The watermark says what the leader has delivered, whoever else has.")
               .in(
                   "paxos/consensus/Heartbeats",
-                  "Math.min(own, configurations.reached(before,"
-                      + " leading.followers().deliveredBelow(own)))",
+                  "Math.min(own, configurations.reached(window.watermark(), progress))",
                   "own"),
           named(
                   "watermark-of-what-is-known",

@@ -82,8 +82,8 @@ final class StoreBugs {
                   "What was delivered is written down as the own vote, whatever that was for.")
               .in(
                   "paxos/state/Records",
-                  "boolean known = begun && voted != null && value.equals(voted);",
-                  "boolean known = begun && voted != null;"),
+                  "boolean known = begun && !value.isRange() && value.equals(voted);",
+                  "boolean known = begun && !value.isRange() && voted != null;"),
           named(
                   "restarted-leader-leads-on",
                   "The first leader leads again when it was started again.")

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.fault.FaultFile;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Switches come and go while clients ask. */
@@ -36,6 +39,34 @@ class ReconfigurationStoriesTest {
     assertThat(run.count(Figure.CHANGES_CHOSEN)).isEqualTo(2);
     assertThat(run.count(Figure.CHANGES_REFUSED)).isZero();
     assertThat(run.count(Figure.ELECTIONS)).isZero();
+  }
+
+  static Stream<Arguments> changesUnderLoad() {
+    return Stream.of(PACKETS, STORE)
+        .flatMap(name ->
+            Stream.of(256, 65_536)
+                .flatMap(window ->
+                    Stream.of("{add: S4}", "{remove: S3}", "{remove: S2, add: S4}")
+                        .map(change -> Arguments.of(name, window, change))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("changesUnderLoad")
+  void aChangeOverflowsNoQueueAndCostsFewRoundTrips(String name, int window, String change) {
+    String text = TestFabrics.text(name).replaceAll("  window: .*\n", "");
+    Fabric fabric =
+        TestFabrics.parse(text.replace("  leader: S1", "  leader: S1\n  window: " + window));
+    RunResult run =
+        scenario(fabric)
+            .at("50ms", "reconfigure: " + change)
+            .asking("clients=8")
+            .lasting("200ms")
+            .isFine();
+
+    assertThat(run.count(Figure.CHANGES_ACTIVE)).isOne();
+    assertThat(run.drops().keySet()).noneMatch(place -> place.contains("queue"));
+    // A request needs more than one round trip between client and leader, but fewer than two.
+    assertThat(run.latency().maxNs()).isLessThan(10 * run.latency().p50Ns());
   }
 
   /** S2 is dead for good: S4 makes the quorum that survives the death of S3. */

@@ -51,8 +51,8 @@ final class PaxosReader {
    *   <dd>How many voters elect a leader, and choose a value. The sum must exceed the number of
    *       voters. Default: majorities; if one is given, the other is the smallest that fits.
    *   <dt>{@code window}
-   *   <dd>The slots that a replica holds. A member that lags by more needs a snapshot, and a change
-   *       of the group takes as many. Default: 65,536, or 4,096 with standby members or learners.
+   *   <dd>The slots that a replica holds. A member that lags by more needs a snapshot. Default:
+   *       65,536, or 4,096 with standby members or learners.
    *   <dt>{@code sessions}
    *   <dd>The clients that the group remembers; the least recently used one is evicted. Default:
    *       65,536.
@@ -111,10 +111,7 @@ final class PaxosReader {
 
   private static final int WINDOW_SLOTS = 1 << 16;
 
-  /**
-   * Smaller, because a reconfiguration takes effect one window later and idle slots are filled with
-   * no-ops.
-   */
+  /** Stored logs open only with the window that they were written with. */
   private static final int WINDOW_SLOTS_WITH_RESERVE = 1 << 12;
 
   private static final long TICK_NS_MIN = 1_000;

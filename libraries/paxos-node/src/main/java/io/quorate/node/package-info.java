@@ -28,9 +28,9 @@
  * commands, so propose a command from time to time while any lease is active.
  *
  * <p><b>Older formats.</b> Format 1 allows commands of up to 63 KiB, and format 2 allows up to 2
- * MiB. Format 3 adds learners, logged time, terms and the comparison of states. With formats 1 and
- * 2, set {@code election-timeout} above the time that your longest command needs on the slowest
- * link.
+ * MiB. Format 3 adds learners, logged time, terms and the comparison of states. Format 4 ends a
+ * change of the members with one no-op in place of up to 256. With formats 1 and 2, set {@code
+ * election-timeout} above the time that your longest command needs on the slowest link.
  *
  * <p><b>Fail-over.</b> Replacing a silent leader takes one to two election timeouts, or up to eight
  * if that leader has stalled before.

@@ -157,6 +157,14 @@ public final class ServiceHosts {
     }
   }
 
+  /** Takes the delivery of a no-op that fills several slots, from this slot on. */
+  public void deliveredRange(long slot, int slots) {
+    if (member != null) {
+      member.packets.deliveredRange(slot, slots);
+      wake();
+    }
+  }
+
   /** The slots below this one are chosen, whether or not they were delivered here. */
   public void reached(long slot) {
     if (member != null) {

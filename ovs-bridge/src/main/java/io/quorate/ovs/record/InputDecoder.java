@@ -49,8 +49,8 @@ final class InputDecoder {
               + InputEncoder.FORMAT);
     }
     boolean hasClock =
-        format >= InputEncoder.FIRST_FORMAT_WITH_CLOCK
-            && format != InputEncoder.FORMAT_WITHOUT_CLOCK;
+        format == InputEncoder.FIRST_FORMAT_WITH_CLOCK
+            || (format > InputEncoder.FIRST_FORMAT_WITH_CLOCK && format % 2 == 0);
     InputHeader header = new InputHeader(text(), text(), small(), small(), hasClock);
     if (block.hasRemaining()) {
       throw new IllegalArgumentException("its header is too long");

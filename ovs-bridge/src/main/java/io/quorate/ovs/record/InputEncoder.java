@@ -31,12 +31,12 @@ final class InputEncoder {
   static final byte[] MAGIC = {'Q', 'I', 'N', 'P'};
 
   /** Raise both whenever the same inputs give other effects. Older recordings are only read. */
-  static final int FORMAT = 10;
+  static final int FORMAT = 12;
 
   /** The same without {@code WALL_CLOCK}, for recordings that need none. */
-  static final int FORMAT_WITHOUT_CLOCK = 9;
+  static final int FORMAT_WITHOUT_CLOCK = 11;
 
-  /** Earlier formats have no wall clock. In this one, no datagram is gathered. */
+  /** Earlier formats have no wall clock, nor have later odd ones. Here no datagram is gathered. */
   static final int FIRST_FORMAT_WITH_CLOCK = 7;
 
   /** Has no {@code SYNC_STARTED}: each step started the sync that it needed. */

@@ -58,11 +58,11 @@ final class GroupObservers {
       begin(delivery.slot());
       if (delivery.slot() >= undelivered) {
         slots.delivered(group, delivery.slot(), delivery.value());
-        undelivered = delivery.last() ? delivery.slot() + 1 : undelivered;
+        undelivered = delivery.last() ? delivery.nextSlot() : undelivered;
       }
       agreement.delivered(node, delivery);
       order.delivered(node, delivery);
-      next.put(node, delivery.last() ? delivery.slot() + 1 : delivery.slot());
+      next.put(node, delivery.nextSlot());
     }
 
     void installed(Effect.Installed installed) {

@@ -49,7 +49,8 @@ public final class RepairServer {
 
   /** Sends the requested values, or offers a snapshot if they are discarded. */
   public void onRepair(int sender, Repair repair, EffectSink out) {
-    boolean forgotten = known(repair.fromSlot()) == null;
+    boolean forgotten =
+        known(repair.fromSlot()) == null && !learner.isInsideRange(repair.fromSlot());
     if (forgotten && repair.fromSlot() < learner.nextSlot()) {
       snapshots.offer(sender, repair.fromSlot(), out);
       return;

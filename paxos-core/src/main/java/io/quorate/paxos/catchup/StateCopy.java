@@ -49,6 +49,11 @@ public final class StateCopy {
     since.add(value);
   }
 
+  /** The slot that follows the values in {@link #since}. */
+  public long nextSlot() {
+    return slot + since.stream().mapToLong(Value::slots).sum();
+  }
+
   /** The values delivered since it was begun, from its slot on. */
   public List<Value> since() {
     return since;

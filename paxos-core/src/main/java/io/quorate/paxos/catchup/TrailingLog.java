@@ -43,7 +43,7 @@ final class TrailingLog {
   /** The value of the next slot was delivered. */
   void delivered(Value value) {
     values.put(nextSlot, value);
-    nextSlot++;
+    nextSlot += value.slots();
     bytes += size(value);
     while (bytes > bytesMax) {
       bytes -= size(Objects.requireNonNull(values.remove(values.firstKey())));
@@ -61,6 +61,6 @@ final class TrailingLog {
 
   /** True if no value after the snapshot has been dropped. */
   boolean isWhole() {
-    return nextSlot - snapshotSlot == values.size();
+    return nextSlot == snapshotSlot || values.containsKey(snapshotSlot);
   }
 }

@@ -9,7 +9,6 @@ import io.quorate.paxos.message.Message.Vote;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,7 @@ public final class Candidate {
   private final List<Epoch> epochs;
   private final int rulesHash;
   private final Map<Integer, Long> nextPages = new TreeMap<>();
-  private final NavigableMap<Long, Vote> highest = new TreeMap<>();
+  private final HighestVotes highest = new HighestVotes();
   private final BitSet complete = new BitSet();
   private long chosenBelow;
 
@@ -102,11 +101,11 @@ public final class Candidate {
     }
     chosenBelow = Math.max(chosenBelow, page.heldFrom());
     for (Vote vote : page.votes()) {
-      if (vote.slot() >= slotsEnd) {
+      if (vote.lastSlot() >= slotsEnd) {
         // A member votes at most a window above what it has delivered.
-        chosenBelow = Math.max(chosenBelow, vote.slot() - (slotsEnd - fromSlot) + 1);
+        chosenBelow = Math.max(chosenBelow, vote.lastSlot() - (slotsEnd - fromSlot) + 1);
       } else if (vote.slot() >= fromSlot) {
-        highest.merge(vote.slot(), vote, Candidate::higher);
+        highest.add(vote);
       }
     }
     if (page.last()) {
@@ -160,17 +159,12 @@ public final class Candidate {
 
   /** One more than the highest slot that any vote was reported for; {@code fromSlot} if none. */
   public long votesEnd() {
-    Map.Entry<Long, Vote> last = highest.lastEntry();
-    return last == null ? fromSlot : last.getKey() + 1;
+    return Math.max(fromSlot, highest.end());
   }
 
-  /**
-   * The only value that may be proposed for the slot: that of the highest vote, or a no-op where no
-   * promise reported a vote, since then nothing can have been chosen in a lower ballot.
-   */
+  /** The only value that may be proposed for the slot ({@link HighestVotes#valueFor}). */
   public Value valueFor(long slot) {
     assert slot >= fromSlot : "phase 1 has not asked about slot " + slot;
-    Vote vote = highest.get(slot);
-    return vote == null ? Value.NOOP : vote.value();
+    return highest.valueFor(slot);
   }
 }

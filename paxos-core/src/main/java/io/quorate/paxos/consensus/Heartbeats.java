@@ -88,7 +88,7 @@ public final class Heartbeats {
   }
 
   /** Sends one node a heartbeat out of turn. */
-  void sendTo(int node, Leader leading, EffectSink out) {
+  public void sendTo(int node, Leader leading, EffectSink out) {
     out.add(new Effect.Send(node, trust(leading)));
   }
 
@@ -105,10 +105,15 @@ public final class Heartbeats {
    */
   boolean raiseWatermark(Leader leading) {
     long before = window.watermark();
-    long own = learner.nextSlot();
-    window.raise(
-        Math.min(own, configurations.reached(before, leading.followers().deliveredBelow(own))));
+    window.raise(possibleWatermark(leading));
     return window.watermark() > before;
+  }
+
+  /** The watermark that the followers' progress allows. */
+  public long possibleWatermark(Leader leading) {
+    long own = learner.nextSlot();
+    long[] progress = leading.followers().deliveredBelow(own);
+    return Math.min(own, configurations.reached(window.watermark(), progress));
   }
 
   /**

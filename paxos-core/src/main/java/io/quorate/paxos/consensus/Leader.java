@@ -2,6 +2,7 @@ package io.quorate.paxos.consensus;
 
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Timing;
+import io.quorate.paxos.Value;
 import java.util.List;
 
 /**
@@ -25,6 +26,8 @@ public final class Leader {
   private int stuckTicks;
   private long version;
   private long changeSlot = -1;
+  private long rangeSlot;
+  private long rangeEnd;
   private List<Integer> invited = List.of();
 
   /**
@@ -99,10 +102,28 @@ public final class Leader {
     return leaseReleased;
   }
 
-  /** Gives the next slot out; it is never given out again in this ballot. */
-  public long takeSlot() {
+  /** Gives the next slots to the value, and returns the first. This ballot never reuses them. */
+  public long takeSlots(Value value) {
     assert !paused : "a leader gives out slot " + nextSlot + " while it hands over";
-    return nextSlot++;
+    long first = nextSlot;
+    nextSlot += value.slots();
+    return first;
+  }
+
+  /** Notes that a range is proposed in this slot. A window holds at most one. */
+  void proposesRange(long slot, Value range) {
+    rangeSlot = slot;
+    rangeEnd = slot + range.slots();
+  }
+
+  /** The first slot after the range that this leader has last proposed; 0 if there is none. */
+  public long rangeEnd() {
+    return rangeEnd;
+  }
+
+  /** True if the slot has no proposal of its own, because a range in an earlier slot fills it. */
+  boolean isInsideRange(long slot) {
+    return slot > rangeSlot && slot < rangeEnd;
   }
 
   /** Sets the nodes that get heartbeats although they have no role yet. */

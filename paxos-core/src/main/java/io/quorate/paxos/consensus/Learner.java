@@ -19,7 +19,11 @@ public final class Learner {
 
   private final Decisions decisions;
   private final Epochs configurations;
+  private final int windowSlots;
   private long nextSlot;
+
+  /** Null unless a range was delivered less than a window ago. */
+  private @Nullable BeforeRange beforeRange;
 
   /**
    * @param windowSlots consecutive slots that it holds
@@ -29,6 +33,7 @@ public final class Learner {
   Learner(int windowSlots, int members, Epochs configurations) {
     this.decisions = new Decisions(windowSlots, members);
     this.configurations = configurations;
+    this.windowSlots = windowSlots;
   }
 
   /** Makes room for a group that has grown to this size. */
@@ -100,7 +105,13 @@ public final class Learner {
 
   /** The chosen value, or null if it is unknown or discarded. */
   public @Nullable Value chosen(long slot) {
-    return decisions.chosen(slot);
+    Value value = decisions.chosen(slot);
+    return value == null && beforeRange != null ? beforeRange.chosen(slot) : value;
+  }
+
+  /** True if the slot has no value of its own, because a recently delivered range fills it. */
+  public boolean isInsideRange(long slot) {
+    return beforeRange != null && slot > beforeRange.rangeSlot() && slot < beforeRange.rangeEnd();
   }
 
   /**
@@ -118,6 +129,9 @@ public final class Learner {
   /** Takes the chosen value of a slot from a replica that knows it. */
   public void choose(long slot, Value value) {
     decisions.choose(slot, value);
+    if (value.isRange() && slot < nextSlot) { // As from a checkpoint.
+      beforeRange = new BeforeRange(decisions, slot, value);
+    }
   }
 
   /** Continues at the first slot after a snapshot. */
@@ -131,14 +145,23 @@ public final class Learner {
   void discardBelow(long slot) {
     assert slot <= nextSlot : "slot " + nextSlot + " is discarded before it is delivered";
     decisions.discardBelow(slot);
+    if (beforeRange != null && slot > beforeRange.rangeSlot()) {
+      beforeRange = null;
+    }
   }
 
   /** The next value in slot order if it is known; the slot then counts as delivered. */
   public @Nullable Value deliverNext() {
     Value value = decisions.chosen(nextSlot);
-    if (value != null) {
-      nextSlot++;
+    if (value == null) {
+      return null;
     }
+    if (value.isRange()) {
+      beforeRange = new BeforeRange(decisions, nextSlot, value);
+    } else if (beforeRange != null && nextSlot - beforeRange.rangeEnd() >= windowSlots) {
+      beforeRange = null;
+    }
+    nextSlot += value.slots();
     return value;
   }
 

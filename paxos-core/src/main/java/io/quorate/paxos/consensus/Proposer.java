@@ -7,6 +7,8 @@ import io.quorate.paxos.message.MessageSizes;
 import io.quorate.paxos.state.Counts;
 import io.quorate.paxos.state.EffectSink;
 import io.quorate.paxos.state.Epochs;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,13 +57,18 @@ public final class Proposer {
       leadership.abdicate(out); // A configuration that phase 1 did not ask is in force by now.
       return null;
     }
-    Leader leader = leadership.lead(elected.ballot(), end, out);
-    leader.promisedUpTo(elected.version());
-    for (long slot = learner.nextSlot(); slot < end; slot++) {
+    Map<Long, Value> found = new LinkedHashMap<>();
+    long next = learner.nextSlot();
+    while (next < end) {
       // A higher ballot may have chosen a value meanwhile; any other would then be refused.
-      Value known = learner.chosen(slot);
-      proposeAnew(leader, slot, known == null ? elected.valueFor(slot) : known, out);
+      Value known = learner.chosen(next);
+      Value value = known == null ? elected.valueFor(next) : known;
+      found.put(next, value);
+      next += value.slots();
     }
+    Leader leader = leadership.lead(elected.ballot(), next, out);
+    leader.promisedUpTo(elected.version());
+    found.forEach((slot, value) -> proposeAnew(leader, slot, value, out));
     return leader;
   }
 
@@ -74,14 +81,16 @@ public final class Proposer {
   /** Proposes a new value in the next free slot, which {@link #opensNextSlot} must have opened. */
   public void proposeNext(Leader leader, Value value, EffectSink out) {
     assert window.isOpen(leader.nextSlot()) : "the window has no room for a new slot";
-    propose(leader, leader.takeSlot(), value, out);
+    propose(leader, leader.takeSlots(value), value, out);
   }
 
   private void propose(Leader leader, long slot, Value value, EffectSink out) {
-    assert slot < configurations.endOf(leader.version())
+    assert slot + value.slots() <= configurations.endOf(leader.version())
         : "the acceptors of slot " + slot + " have not promised " + leader.ballot();
     if (value.isChange()) {
       leader.proposesChange(slot);
+    } else if (value.isRange()) {
+      leader.proposesRange(slot, value);
     }
     boolean isLean = leanVotes.areAgreed(leader.followers());
     phase2.propose(leader.ballot(), slot, value, isLean, out);
@@ -132,6 +141,9 @@ public final class Proposer {
 
   /** Sends the ACCEPT of an open slot again, and returns its weight. */
   private int repeat(Leader leader, long slot, EffectSink out) {
+    if (leader.isInsideRange(slot)) {
+      return 0;
+    }
     Value value = acceptor.votedValue(slot);
     assert value != null
         : "a leader must propose in every open slot below %s, but has no proposal to repeat in slot %s"

@@ -48,6 +48,10 @@ public final class Window {
    */
   public void recall() {
     raise(Math.max(acceptor.votesEnd(), learner.nextSlot()) - slots);
+    for (long slot = learner.nextSlot(); slot < acceptor.votesEnd(); slot++) {
+      Value voted = acceptor.votedValue(slot);
+      raise(voted == null ? 0 : slot + voted.slots() - slots);
+    }
   }
 
   /** Discards slots below this one before they are displaced, as far as they may be forgotten. */
@@ -91,9 +95,9 @@ public final class Window {
     return false;
   }
 
-  /** As {@link #takes(long)}, for a message that brings a value. */
+  /** As {@link #takes(long)}, for a message that brings a value. A range must fit as a whole. */
   public boolean takes(long slot, Value value) {
-    if (!takes(slot)) {
+    if (!takes(slot) || (value.isRange() && !takes(slot + value.slots() - 1))) {
       return false;
     }
     if (fits(value)) {

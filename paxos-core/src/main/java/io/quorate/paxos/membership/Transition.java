@@ -7,6 +7,7 @@ import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.consensus.Acceptor;
 import io.quorate.paxos.consensus.Candidate;
+import io.quorate.paxos.consensus.Heartbeats;
 import io.quorate.paxos.consensus.Leader;
 import io.quorate.paxos.consensus.Leadership;
 import io.quorate.paxos.consensus.Learner;
@@ -25,19 +26,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * Brings the next configuration into force after the leader has delivered the change. The leader
  * runs phase 1 of its ballot with the new acceptors while it keeps ordering in the old
- * configuration's slots. It fills idle slots with no-ops, so that the change takes effect soon.
+ * configuration's slots. Once they have promised and have delivered the change, it fills the rest
+ * of those slots with one range of no-ops. Clients wait about four round trips for that.
  *
  * <p>Phase 1 is needed because an earlier leader may already have proposed in the new slots. Votes
  * found there are proposed again first ("Paxos Made Simple", section 2.2). Until a quorum has
  * promised, clients get no slot of the new configuration.
  *
- * <p>The old configuration's last slot is proposed only when enough new acceptors have all earlier
+ * <p>The old configuration's last value is proposed only when enough new acceptors have all earlier
  * slots to continue alone. So that holds whenever any member sees the new configuration in force.
  */
 public final class Transition {
 
-  /** No-ops are added only while fewer slots than this are in flight. */
+  /** Values are proposed here only while fewer slots than this are in flight. */
   private static final int FILL_SLOTS = 256;
+
+  /** A follower may learn a value later than the leader, so each is asked again a few times. */
+  private static final int REPEATED_QUESTIONS = 3;
+
+  private static final long NO_GOAL = -1;
 
   private final ReplicaConfig config;
   private final MemberIndex members;
@@ -68,8 +75,11 @@ public final class Transition {
   private long foundEnd;
   private int repeatIn;
 
-  /** The slot before which the followers were last asked for their progress. */
-  private long askedAt = -1;
+  /** The {@link #goal} for which the followers were last asked for their progress. */
+  private long askedFor = NO_GOAL;
+
+  private int questionsLeft;
+  private boolean usesRanges = true;
 
   /** The value of {@link Epochs#changes} for which nothing is left to do. */
   private int done = -1;
@@ -89,6 +99,11 @@ public final class Transition {
     this.proposer = proposer;
   }
 
+  /** Without ranges, each idle slot gets a no-op of its own. */
+  public void useRanges(boolean areUsed) {
+    usesRanges = areUsed;
+  }
+
   /** The first slot whose acceptors have not promised yet; beyond all slots if there is none. */
   long authorityEnd(Leader leading) {
     return configurations.endOf(leading.version());
@@ -101,35 +116,67 @@ public final class Transition {
     return !taken && slot < authorityEnd(leading);
   }
 
-  /** True if the leader's next slot may be given out now. */
+  /** True if the leader's next slot may be given to a client now. */
   public boolean mayGiveOut(Leader leading) {
-    return admits(leading) && !isTooEarly(leading, leading.nextSlot());
+    return admits(leading) && !isBlocked(leading) && !isRangeDue(leading);
   }
 
-  /** True if the slot is the last one of a configuration, and the next is not ready yet. */
-  private boolean isTooEarly(Leader leading, long slot) {
+  /** True if the leader's next proposal is to fill the rest of the old configuration's slots. */
+  private boolean isRangeDue(Leader leading) {
+    long end = configurations.newest().fromSlot();
+    return leading.nextSlot() < end
+        && usesRanges
+        && authorityEnd(leading) == Long.MAX_VALUE
+        && window.isOpen(end - 1);
+  }
+
+  /** True if the next proposal would end a configuration, and the next one is not ready yet. */
+  private boolean isTooEarly(Leader leading) {
     Epoch next = configurations.newest();
-    return slot == next.fromSlot() - 1
+    long slot = leading.nextSlot();
+    return (slot == next.fromSlot() - 1 || isRangeDue(leading))
         && next.quorums()
                 .reachedInEveryPhase1Quorum(leading.followers().deliveredBelow(learner.nextSlot()))
             < slot;
   }
 
   /**
-   * Asks for the followers' progress once before the last slot, without waiting for a heartbeat.
+   * The slot that the followers must reach before the change can go on: first the slot after the
+   * change, then the slot of the last old value, and then the first new slot.
    */
+  private long goal(Leader leading) {
+    long end = configurations.newest().fromSlot();
+    if (leading.nextSlot() >= end) {
+      return window.watermark() < end ? end : NO_GOAL;
+    }
+    if (!window.isOpen(end - 1)) {
+      return end - config.limits().windowSlots();
+    }
+    return isTooEarly(leading) ? leading.nextSlot() : NO_GOAL;
+  }
+
+  /** Asks for the followers' progress without waiting for a heartbeat, once for each goal. */
   private void requestProgress(Leader leading, EffectSink out) {
-    long slot = leading.nextSlot();
-    if (learner.nextSlot() == slot && askedAt != slot && isTooEarly(leading, slot)) {
-      askedAt = slot;
-      leadership.heartbeats().ask(leading, out);
+    long goal = goal(leading);
+    if (goal != NO_GOAL && goal != askedFor && learner.nextSlot() >= goal) {
+      ask(leading, goal, out);
     }
   }
 
-  /** True if the leader can give nothing out because it waits for the next configuration. */
+  private void ask(Leader leading, long goal, EffectSink out) {
+    askedFor = goal;
+    questionsLeft = REPEATED_QUESTIONS * members.size();
+    leadership.heartbeats().send(leading, out);
+  }
+
+  /**
+   * True if the leader can give nothing out because it waits for the next configuration. Followers
+   * have no room for the slots after a range until they have delivered it.
+   */
   public boolean isBlocked(Leader leading) {
-    long slot = leading.nextSlot();
-    return slot >= authorityEnd(leading) || isTooEarly(leading, slot);
+    return leading.nextSlot() >= authorityEnd(leading)
+        || window.watermark() < leading.rangeEnd()
+        || isTooEarly(leading);
   }
 
   /** True if nothing is left to be done for any change of the group that is known. */
@@ -146,12 +193,36 @@ public final class Transition {
       leader = leading;
       asking = null;
       found = null;
+      askedFor = NO_GOAL;
       done = -1;
     }
     if (authorityEnd(leading) != Long.MAX_VALUE && asking == null && found == null) {
       prepare(leading, out);
     }
     fill(leading, out);
+  }
+
+  /**
+   * Takes the answer of the member with this index to a heartbeat.
+   *
+   * @return false if nothing was waiting for it
+   */
+  public boolean onAck(Leader leading, int member, EffectSink out) {
+    long goal = isOver(leading) ? NO_GOAL : goal(leading);
+    if (goal == NO_GOAL) {
+      return false;
+    }
+    Heartbeats heartbeats = leadership.heartbeats();
+    if (window.watermark() < goal && heartbeats.possibleWatermark(leading) >= goal) {
+      heartbeats.send(leading, out); // The followers need the watermark too.
+    } else if (goal == askedFor
+        && questionsLeft > 0
+        && leading.followers().deliveredBelow(member) < goal) {
+      questionsLeft--;
+      heartbeats.sendTo(members.node(member), leading, out);
+    }
+    proceed(leading, out);
+    return true;
   }
 
   /** One tick of the leader. */
@@ -182,9 +253,7 @@ public final class Transition {
 
     asking = open;
     leading.followers().expect(next.quorums());
-    leadership
-        .heartbeats()
-        .send(leading, out); // New members learn who leads, and start to catch up.
+    ask(leading, goal(leading), out); // New members learn who leads, and start to catch up.
     int self = members.selfIndex();
     while (!open.isComplete(self)) {
       open.countPromise(
@@ -253,26 +322,39 @@ public final class Transition {
   // ---------------------------------------------------------------- up to activation
 
   private void fill(Leader leading, EffectSink out) {
-    Candidate known = found;
-    long end = Math.max(configurations.newest().fromSlot(), known == null ? 0 : foundEnd);
+    if (leading != leadership.leader()) {
+      return;
+    }
+    requestProgress(leading, out); // Its heartbeat may open the window.
+    long first = configurations.newest().fromSlot();
+    long end = Math.max(first, found == null ? 0 : foundEnd);
     while (leading.nextSlot() < end && mayFill(leading)) {
-      long slot = leading.takeSlot();
-      Value chosen = learner.chosen(slot);
-      Value value = known == null || slot < known.fromSlot() ? Value.NOOP : known.valueFor(slot);
-      proposer.proposeAnew(leading, slot, chosen == null ? value : chosen, out);
+      Value value = valueFor(leading.nextSlot());
+      proposer.proposeAnew(leading, leading.takeSlots(value), value, out);
     }
     requestProgress(leading, out);
     if (leading.nextSlot() >= foundEnd) {
       found = null;
     }
-    boolean mayPropose = authorityEnd(leading) == Long.MAX_VALUE;
-    if (mayPropose && found == null && leading.nextSlot() >= configurations.newest().fromSlot()) {
+    if (authorityEnd(leading) == Long.MAX_VALUE && found == null && window.watermark() >= first) {
       done = configurations.changes();
     }
   }
 
+  private Value valueFor(long slot) {
+    Value chosen = learner.chosen(slot);
+    if (chosen != null) {
+      return chosen;
+    }
+    if (found != null && slot >= found.fromSlot()) {
+      return found.valueFor(slot);
+    }
+    return usesRanges ? Value.noop(configurations.newest().fromSlot() - slot) : Value.NOOP;
+  }
+
   private boolean mayFill(Leader leading) {
-    return leading == leadership.leader()
+    boolean isFound = found != null && leading.nextSlot() >= found.fromSlot();
+    return (isFound || !usesRanges || isRangeDue(leading))
         && !leading.isPaused()
         && !isBlocked(leading)
         && window.isOpen(leading.nextSlot())

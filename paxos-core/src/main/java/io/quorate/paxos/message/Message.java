@@ -210,7 +210,13 @@ public sealed interface Message {
   }
 
   /** What an acceptor holds for a slot. */
-  record Vote(long slot, Ballot ballot, Value value) {}
+  record Vote(long slot, Ballot ballot, Value value) {
+
+    /** The last slot that the value fills. */
+    public long lastSlot() {
+      return slot + value.slots() - 1;
+    }
+  }
 
   /**
    * A refusal of a PREPARE, ACCEPT or TRUST: the sender has promised a higher ballot. With ballot

@@ -240,6 +240,14 @@ final class ClientRequests {
     }
   }
 
+  /** Goes on with a change that has waited for the progress of the member with this index. */
+  void onAck(int member, EffectSink out) {
+    Leader leader = leadership.leader();
+    if (leader != null && transition.onAck(leader, member, out) && leader == leadership.leader()) {
+      proposeWaiting(leader, out);
+    }
+  }
+
   /** A snapshot has taken this node to the slot. */
   void skippedTo(long slot, EffectSink out) {
     Leader leader = leadership.leader();

@@ -109,7 +109,7 @@ final class Delivery implements CatchUp.Receiver {
       copies.delivered(value);
       retention.delivered(value);
       reconfiguration.tell(out);
-      slot++;
+      slot += value.slots();
     }
     if (outvoted) {
       leadership.abdicate(out);
@@ -127,7 +127,8 @@ final class Delivery implements CatchUp.Receiver {
   }
 
   private void execute(@Nullable Leader leader, long slot, Value value, EffectSink out) {
-    assert slot == learner.nextSlot() - 1 : "slot " + slot + " is executed out of order";
+    assert slot == learner.nextSlot() - value.slots()
+        : "slot " + slot + " is executed out of order";
     if (value.isBatch()) {
       executeBatch(leader, slot, value.parts(), out);
     } else {

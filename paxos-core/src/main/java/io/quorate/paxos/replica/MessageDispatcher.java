@@ -71,6 +71,7 @@ final class MessageDispatcher {
         storeCheck.history(index).promised(ack.ballot());
         storeCheck.history(index).delivered(ack.deliveredBelow());
         leadership.heartbeats().onAck(leadership.leader(), index, ack);
+        parts.requests.onAck(index, out);
         storeCheck.settle(out);
         catchUp.chosenBelow(ack.deliveredBelow(), index);
       }

@@ -116,7 +116,7 @@ public final class Checkpoints {
 
   /** True if the copy is finished, and has all values that were delivered since it was begun. */
   private boolean isCurrent(StateCopy done) {
-    return done.isOver() && done.slot() + done.since().size() == learner.nextSlot();
+    return done.isOver() && done.nextSlot() == learner.nextSlot();
   }
 
   /** Takes a checkpoint in one step, whatever the state's size, unless it was prepared. */

@@ -416,7 +416,7 @@ public final class Rejoin {
     RecoveryAnswer answer = peer.answer;
     List<Vote> votes = answer.votes();
     while (peer.votesMerged < votes.size()
-        && member.window().isOpen(votes.get(peer.votesMerged).slot())) {
+        && member.window().isOpen(votes.get(peer.votesMerged).lastSlot())) {
       adopt(votes.get(peer.votesMerged++), out);
     }
     acceptor.forgetBelow(Math.min(answer.chosenBelow(), learner.nextSlot()));

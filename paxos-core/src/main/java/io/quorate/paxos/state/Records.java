@@ -129,7 +129,7 @@ public final class Records {
    */
   public void delivered(long slot, Value value, @Nullable Value voted, EffectSink out) {
     if (durable) {
-      boolean known = begun && voted != null && value.equals(voted);
+      boolean known = begun && !value.isRange() && value.equals(voted);
       write(new StoreRecord.Delivered(slot, known ? null : value), out);
     }
   }

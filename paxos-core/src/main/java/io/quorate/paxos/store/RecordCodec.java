@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * in type 5 there are none.
  *
  * <p>A log with types 1 to 5 alone is of version 1, which every build reads; type 6 is version 2,
- * and type 7 is version 3.
+ * type 7 is version 3, and a range of no-ops in any record is version 4.
  */
 public final class RecordCodec {
 
@@ -298,6 +298,9 @@ public final class RecordCodec {
     List<Value> since = new ArrayList<>();
     for (int left = count; left > 0; left--) {
       since.add(ValueBytes.readPresent(in));
+    }
+    if (since.stream().mapToLong(Value::slots).sum() > nextSlot) {
+      throw new IllegalArgumentException("a range that begins before slot 0");
     }
     return since;
   }

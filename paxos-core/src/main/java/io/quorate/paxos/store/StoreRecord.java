@@ -28,9 +28,15 @@ public sealed interface StoreRecord {
   /**
    * The next slot is delivered. Slots come in order, without gaps.
    *
-   * @param value the chosen value; null if it is that of the vote for the slot
+   * @param value the chosen value; null if it is that of the vote for the slot, and no range
    */
-  record Delivered(long slot, @Nullable Value value) implements StoreRecord {}
+  record Delivered(long slot, @Nullable Value value) implements StoreRecord {
+
+    /** The slot of the next delivery. */
+    public long nextSlot() {
+      return slot + (value == null ? 1 : value.slots());
+    }
+  }
 
   /** Supersedes all earlier records, which may be discarded once this one is durable. */
   final class Checkpoint implements StoreRecord {
@@ -65,7 +71,7 @@ public sealed interface StoreRecord {
      * A checkpoint whose state was copied while further slots were delivered.
      *
      * @param state sessions and machine as they were before the values in {@code since}
-     * @param since the values of the last slots below {@code nextSlot}, one each, ascending
+     * @param since the values of the last slots below {@code nextSlot}, ascending
      */
     public Checkpoint(
         int incarnation,
@@ -135,7 +141,7 @@ public sealed interface StoreRecord {
 
     /** The first slot that is not in the state; mostly the next slot. */
     public long stateSlot() {
-      return nextSlot - since.size();
+      return nextSlot - since.stream().mapToLong(Value::slots).sum();
     }
 
     /** The values of the slots from {@link #stateSlot} to before the next slot. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   4 bytes   0 no value, and nothing follows; 1 a no-op, and nothing follows; 2 a client's value;
  *             3 a batch; 4 a change of the configuration; 5 the value before this one, and nothing
- *             follows
+ *             follows; 6 a range of no-ops, and only the number of its slots follows, in 4 bytes
  *   8 bytes   session
  *   8 bytes   sequence
  *   4 bytes   length
@@ -27,10 +27,14 @@ final class ValueBytes {
   private static final int BATCH = 3;
   private static final int CHANGE = 4;
   private static final int SAME = 5;
+  private static final int RANGE = 6;
 
   private ValueBytes() {}
 
   static int length(@Nullable Value value) {
+    if (value != null && value.isRange()) {
+      return 2 * Integer.BYTES;
+    }
     return value == null || value.isNoop()
         ? Integer.BYTES
         : 2 * Integer.BYTES + 2 * Long.BYTES + value.bytes().length;
@@ -57,6 +61,9 @@ final class ValueBytes {
   static void write(@Nullable Value value, SnapshotWriter out) {
     if (value == null) {
       out.writeInt(NONE);
+    } else if (value.isRange()) {
+      out.writeInt(RANGE);
+      out.writeInt(value.slots());
     } else if (value.isNoop()) {
       out.writeInt(NOOP);
     } else {
@@ -80,6 +87,7 @@ final class ValueBytes {
     return switch (kind) {
       case NONE -> null;
       case NOOP -> Value.NOOP;
+      case RANGE -> Value.noop(in.readInt());
       case CLIENT -> Value.of(in.readLong(), in.readLong(), in.readBytes());
       case BATCH -> batch(in.readLong(), in.readLong(), in.readBytes());
       case CHANGE -> Value.change(in.readLong(), in.readLong(), in.readBytes());

@@ -17,10 +17,11 @@ import io.quorate.paxos.wire.Decoded.Malformed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes messages of wire versions 1 and 2. Frames are hostile: any bytes give a message or a
+ * Decodes messages of wire versions 1 to 3. Frames are hostile: any bytes give a message or a
  * {@link Malformed}, never an exception. Bytes beyond the declared length are padding and ignored.
  */
 public final class Decoder {
@@ -123,7 +124,7 @@ public final class Decoder {
 
   private static Value value(byte[] bytes, int at) {
     if (Layout.hasFlag(bytes, at, Layout.FLAG_NOOP)) {
-      return Value.NOOP;
+      return Objects.requireNonNull(Layout.noop(bytes, at, i64(bytes, at + Layout.SEQUENCE)));
     }
     int from = Layout.valueAt(bytes, at);
     byte[] own = Arrays.copyOfRange(bytes, from, from + Layout.valueBytes(bytes, at));

@@ -25,9 +25,25 @@ public final class Encoder {
     return MessageSizes.ofMessage(valueBytes(message));
   }
 
-  /** The wire version of the message: 2 if its value is longer than 65,535 bytes, otherwise 1. */
+  /**
+   * The wire version of the message: 3 if it has a range of no-ops, 2 if its value is longer than
+   * 65,535 bytes, and otherwise 1. A page with a long vote has no other vote.
+   */
   public static int version(Message message) {
+    if (hasRange(message)) {
+      return Layout.VERSION_3;
+    }
     return valueBytes(message) > MessageSizes.VALUE_MAX ? Layout.VERSION_2 : Layout.VERSION_1;
+  }
+
+  private static boolean hasRange(Message message) {
+    return switch (message) {
+      case Message.Accept m -> m.value().isRange();
+      case Message.Chosen m -> m.value().isRange();
+      case Message.Promise m -> m.votes().stream().anyMatch(vote -> vote.value().isRange());
+      case Message.Recovered m -> m.votes().stream().anyMatch(vote -> vote.value().isRange());
+      default -> false;
+    };
   }
 
   /**
@@ -53,6 +69,10 @@ public final class Encoder {
     put16(bytes, at + Layout.SENDER, envelope.sender());
     put32(bytes, at + Layout.INCARNATION, envelope.incarnation());
     Layout.putLength(bytes, at, valueBytes);
+    if (hasRange(message)) {
+      assert valueBytes <= MessageSizes.VALUE_MAX : "a range shares a page with a long vote";
+      bytes[at + Layout.VERSION] = Layout.VERSION_3;
+    }
     fields(message, bytes, at);
     EtherType type = EtherType.of(message);
     ClusterField.write(type, envelope.clusterId(), bytes, at);

@@ -32,7 +32,7 @@ final class FrameCheck {
       return new Malformed("wrong magic");
     }
     int version = u8(bytes, at + Layout.VERSION);
-    if (version != Layout.VERSION_1 && version != Layout.VERSION_2) {
+    if (version < Layout.VERSION_1 || version > Layout.VERSION_3) {
       return new Malformed("unknown version " + version);
     }
     if (!Layout.holdsValue(bytes, at, end)) {
@@ -77,6 +77,9 @@ final class FrameCheck {
     boolean noop = Layout.hasFlag(bytes, at, Layout.FLAG_NOOP);
     if (noop && (valueBytes != 0 || !mayBeNoop(type))) {
       return new Malformed("no-op flag not allowed here");
+    }
+    if (noop && Layout.noop(bytes, at, i64(bytes, at + Layout.SEQUENCE)) == null) {
+      return new Malformed("a range of more slots than any window has");
     }
     if (Layout.hasFlag(bytes, at, Layout.FLAG_BATCH) && (noop || !isWholeBatch(type, bytes, at))) {
       return new Malformed("a batch that is truncated, or not allowed here");

@@ -1,10 +1,12 @@
 package io.quorate.paxos.wire;
 
+import io.quorate.paxos.Limits;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.MessageSizes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import org.jspecify.annotations.Nullable;
 
 /** The offsets of the fixed header's fields; see docs/internals/wire-format.md for the table. */
 final class Layout {
@@ -67,6 +69,9 @@ final class Layout {
   /** The length field is zero, and a longer one lies between the header and the value. */
   static final int VERSION_2 = 2;
 
+  /** As version 1, but the sequence of a no-op is the number of further slots that it fills. */
+  static final int VERSION_3 = 3;
+
   static final int FLAG_NOOP = 1;
   static final int FLAG_BATCH = 8;
   static final int FLAG_LAST = 2;
@@ -110,6 +115,14 @@ final class Layout {
       return FLAG_CHANGE;
     }
     return value.isNoop() ? FLAG_NOOP : value.isBatch() ? FLAG_BATCH : 0;
+  }
+
+  /** The no-op with this sequence in the frame; null if no window could hold its range. */
+  static @Nullable Value noop(byte[] bytes, int at, long sequence) {
+    if (bytes[at + VERSION] != VERSION_3) {
+      return Value.NOOP;
+    }
+    return sequence >= 0 && sequence < Limits.WINDOW_SLOTS_MOST ? Value.noop(sequence + 1) : null;
   }
 
   static boolean hasFlag(byte[] bytes, int at, int flag) {

@@ -61,7 +61,7 @@ final class VoteList {
           || end - from - Layout.VOTE_HEADER_BYTES < valueBytes(bytes, from)) {
         return new Malformed("a vote is cut short");
       }
-      Vote vote = vote(bytes, from);
+      Vote vote = vote(bytes, at, from);
       if (vote == null || vote.slot() <= previous) {
         return new Malformed("a vote is out of range or out of order");
       }
@@ -72,9 +72,9 @@ final class VoteList {
     return null;
   }
 
-  private static @Nullable Vote vote(byte[] bytes, int from) {
+  private static @Nullable Vote vote(byte[] bytes, int frameAt, int from) {
     int round = i32(bytes, from + Layout.VOTE_ROUND);
-    Value value = votedValue(bytes, from);
+    Value value = votedValue(bytes, frameAt, from);
     if (value == null || round < 0) {
       return null;
     }
@@ -84,14 +84,14 @@ final class VoteList {
         value);
   }
 
-  private static @Nullable Value votedValue(byte[] bytes, int from) {
+  private static @Nullable Value votedValue(byte[] bytes, int frameAt, int from) {
     long session = i64(bytes, from + Layout.VOTE_SESSION);
     long sequence = i64(bytes, from + Layout.VOTE_SEQUENCE);
     int at = from + Layout.VOTE_HEADER_BYTES;
     int end = at + valueBytes(bytes, from);
     return switch (u8(bytes, from + Layout.VOTE_FLAGS)) {
       case 0 -> Value.of(session, sequence, Arrays.copyOfRange(bytes, at, end));
-      case Layout.FLAG_NOOP -> end == at ? Value.NOOP : null;
+      case Layout.FLAG_NOOP -> end == at ? Layout.noop(bytes, frameAt, sequence) : null;
       case Layout.FLAG_CHANGE ->
           Value.change(session, sequence, Arrays.copyOfRange(bytes, at, end));
       case Layout.FLAG_BATCH ->

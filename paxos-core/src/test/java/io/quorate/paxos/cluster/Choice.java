@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A vote is for something proposed, by one who votes in the slot.
  *   <li>One value is chosen for a slot, a requested one or a no-op, and no higher ballot proposes
  *       another ("Paxos Made Simple", P2b).
+ *   <li>A chosen range is a no-op in each of its slots, where no ballot from its own on proposes.
  * </ul>
  */
 final class Choice {
@@ -34,6 +35,7 @@ final class Choice {
     final TreeMap<Ballot, List<Hearsay.Word>> votes = new TreeMap<>();
     @Nullable Value chosen;
     @Nullable Ballot chosenIn;
+    boolean isInsideRange;
   }
 
   private final Terms terms;
@@ -136,6 +138,10 @@ final class Choice {
         node,
         () -> "proposes what nobody asked for: " + accept);
     Slot slot = slot(accept.slot());
+    Violation.unless(
+        !slot.isInsideRange || accept.ballot().compareTo(slot.chosenIn) < 0,
+        node,
+        () -> accept + ", inside a chosen range");
     Value before = slot.proposed.put(accept.ballot(), accept.value());
     Violation.unless(
         before == null || before.equals(accept.value()), node, () -> accept + " after " + before);
@@ -211,6 +217,17 @@ final class Choice {
     }
     if (slot.chosenIn == null || slot.chosenIn.compareTo(learn.ballot()) > 0) {
       slot.chosenIn = learn.ballot();
+    }
+    for (int further = 1; further < value.slots(); further++) {
+      Slot inside = slot(learn.slot() + further);
+      Violation.unless(
+          (inside.isInsideRange || inside.chosen == null)
+              && inside.proposed.tailMap(learn.ballot()).isEmpty(),
+          0,
+          () -> what + " is " + value + ", but inside it are " + inside.proposed);
+      inside.isInsideRange = true;
+      inside.chosen = Value.NOOP;
+      inside.chosenIn = slot.chosenIn;
     }
   }
 }

@@ -105,6 +105,7 @@ public final class Cluster {
         setup.hosted
             ? Replica.hosted(config, starts, machine, random.split(), recovered)
             : new Replica(config, starts, machine, random.split(), recovered);
+    replica.useRanges(setup.ranges);
     counters.add(replica.counters());
     watchers.forEach(watcher -> watcher.recovered(node, recovered));
     return replica;

@@ -101,7 +101,7 @@ final class Deliveries {
       if (record instanceof StoreRecord.Checkpoint checkpoint) {
         members.get(node).nextSlot = checkpoint.nextSlot();
       } else if (record instanceof StoreRecord.Delivered delivered) {
-        members.get(node).nextSlot = delivered.slot() + 1;
+        members.get(node).nextSlot = delivered.nextSlot();
       }
     }
   }
@@ -144,7 +144,7 @@ final class Deliveries {
         deliver.slot() == member.nextSlot && deliver.index() == member.nextIndex,
         node,
         () -> deliver + " after " + (member.nextSlot - 1));
-    member.nextSlot += deliver.last() ? 1 : 0;
+    member.nextSlot = deliver.nextSlot();
     member.nextIndex = deliver.last() ? 0 : deliver.index() + 1;
   }
 
@@ -169,6 +169,9 @@ final class Deliveries {
         () -> deliver + ", elsewhere " + known.get(deliver.index()));
     if (first) {
       known.add(now);
+      for (int further = 1; further < deliver.value().slots(); further++) {
+        doneIn(deliver.slot() + further).add(now);
+      }
       repeated += deliver.outcome() == Execution.Outcome.REPEATED ? 1 : 0;
       batched += choice.partsOf(deliver.slot()).size() > 1 ? 1 : 0;
     }
@@ -254,7 +257,7 @@ final class Deliveries {
     long at = place(deliver.slot(), deliver.index());
     Violation.unless(
         at == member.replayed, node, () -> "had delivered " + deliver + " after a gap");
-    member.replayed = deliver.last() ? place(deliver.slot() + 1, 0) : at + 1;
+    member.replayed = deliver.last() ? place(deliver.nextSlot(), 0) : at + 1;
     if (at >= place(member.nextSlot, member.nextIndex)) {
       delivered(node, deliver);
     } else {

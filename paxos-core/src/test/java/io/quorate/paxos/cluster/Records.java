@@ -72,7 +72,7 @@ final class Records {
       choice.recalled(node, voted.ballot(), voted.slot(), voted.value());
     }
     if (record instanceof StoreRecord.Delivered delivered) {
-      unseen(delivered.slot() + 1); // Who votes in later slots depends on it.
+      unseen(delivered.nextSlot()); // Who votes in later slots depends on it.
     }
   }
 

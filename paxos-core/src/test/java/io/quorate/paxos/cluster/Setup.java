@@ -35,6 +35,7 @@ public final class Setup {
   int readsMax = 64;
   Lease lease = Lease.NONE;
   boolean machine;
+  boolean ranges = true;
 
   /** Whether whoever makes the group writes what each store begins with. */
   boolean bootstrapped = true;
@@ -145,6 +146,12 @@ public final class Setup {
   public Setup hosted() {
     hosted = true;
     bootstrapped = true;
+    return this;
+  }
+
+  /** Without ranges, as in a group of nodes with an older format, each slot gets its own no-op. */
+  public Setup ranges(boolean wanted) {
+    ranges = wanted;
     return this;
   }
 

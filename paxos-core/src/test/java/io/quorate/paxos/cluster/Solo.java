@@ -171,6 +171,7 @@ public final class Solo {
         setup.hosted
             ? Replica.hosted(config, starts, machine, random, found)
             : new Replica(config, starts, machine, random, found);
+    replica.useRanges(setup.ranges);
     List<Message> sent = step(new Event.Booted());
     only(Join.class, sent).forEach(each -> nonce = each.nonce());
     only(Recover.class, sent).forEach(each -> nonce = each.nonce());

@@ -77,6 +77,9 @@ final class Terms {
     unused.set(values.size(), !fresh);
     values.add(value);
     count(value, fresh);
+    for (int further = 1; further < value.slots(); further++) {
+      delivered(Value.NOOP, false);
+    }
   }
 
   /** The next slot was delivered by a node that stopped before it could tell what came of it. */

@@ -132,6 +132,7 @@ public final class Transcript implements Watcher {
     Map<String, String> options = options(words);
     int members = Integer.parseInt(words.getFirst());
     Setup setup = Setup.of(members).machine(words.contains("machine"));
+    setup.ranges(!words.contains("no-ranges"));
     setup.firstLeader(Forgery.number(options, "leader", 1));
     setup.durability(words.contains("volatile") ? Durability.VOLATILE : Durability.DURABLE);
     setup.beginners(Forgery.number(options, "beginners", members));

@@ -6,6 +6,7 @@ import io.quorate.paxos.Ballot;
 import io.quorate.paxos.FreshMember;
 import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.Timing;
+import io.quorate.paxos.Value;
 import org.junit.jupiter.api.Test;
 
 /** What a leader counts, ticks and slots; it begins at slot 10. */
@@ -34,7 +35,7 @@ final class LeaderTest {
 
   @Test
   void aLeaderIsStuckWhenNothingIsDeliveredForTheLongestPatience() {
-    leader.takeSlot();
+    leader.takeSlots(Value.NOOP);
 
     // In the first tick it looks where it is.
     assertThat(ticksUntilStuck(10, false)).isEqualTo(1 + TIMING.electionTicksMax());
@@ -42,8 +43,8 @@ final class LeaderTest {
 
   @Test
   void eachDeliveryBeginsThatTimeAnew() {
-    leader.takeSlot();
-    leader.takeSlot();
+    leader.takeSlots(Value.NOOP);
+    leader.takeSlots(Value.NOOP);
     for (int tick = 0; tick < TIMING.electionTicksMax(); tick++) {
       assertThat(leader.isStuck(10, false, 0)).isFalse();
     }

@@ -70,7 +70,7 @@ final class MalformedTest {
   @Test
   void theMagicAndTheVersionMustBeOurs() {
     assertThat(reason(ACCEPT, Layout.MAGIC, 0x51, 0x51)).isEqualTo("wrong magic");
-    assertThat(reason(ACCEPT, Layout.VERSION, 3)).isEqualTo("unknown version 3");
+    assertThat(reason(ACCEPT, Layout.VERSION, 4)).isEqualTo("unknown version 4");
   }
 
   @Test

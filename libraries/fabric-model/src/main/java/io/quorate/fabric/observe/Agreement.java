@@ -53,11 +53,12 @@ public final class Agreement implements Observer {
       further.put(new Place(slot, first.delivery().index()), first);
       return;
     }
-    bySlot.add(first);
-    First next = further.isEmpty() ? null : further.remove(new Place(bySlot.size(), 0));
+    First next = first;
     while (next != null) {
-      bySlot.add(next);
-      next = further.remove(new Place(bySlot.size(), 0));
+      for (int filled = next.delivery().value().slots(); filled > 0; filled--) {
+        bySlot.add(next);
+      }
+      next = further.isEmpty() ? null : further.remove(new Place(bySlot.size(), 0));
     }
   }
 
@@ -140,7 +141,7 @@ public final class Agreement implements Observer {
   public void durable(int node, List<StoreRecord> records) {
     for (StoreRecord record : records) {
       if (record instanceof StoreRecord.Delivered done) {
-        storedBelow = Math.max(storedBelow, done.slot() + 1);
+        storedBelow = Math.max(storedBelow, done.nextSlot());
       } else if (record instanceof StoreRecord.Checkpoint checkpoint) {
         storedBelow = Math.max(storedBelow, checkpoint.nextSlot());
       }

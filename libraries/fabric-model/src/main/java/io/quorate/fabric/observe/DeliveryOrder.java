@@ -58,9 +58,7 @@ public final class DeliveryOrder implements Observer {
               .inSlot(delivery.slot())
               .inSlot(expected));
     }
-    next.moveTo(
-        delivery.last() ? delivery.slot() + 1 : delivery.slot(),
-        delivery.last() ? 0 : delivery.index() + 1);
+    next.moveTo(delivery.nextSlot(), delivery.last() ? 0 : delivery.index() + 1);
     if (delivery.outcome() == Execution.Outcome.EXECUTED) {
       once(node, delivery.slot(), delivery.index(), delivery.value());
     }

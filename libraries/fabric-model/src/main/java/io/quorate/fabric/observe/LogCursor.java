@@ -13,7 +13,7 @@ public final class LogCursor {
     if (delivery.slot() != slot || delivery.index() != index) {
       return false;
     }
-    slot += delivery.last() ? 1 : 0;
+    slot = delivery.nextSlot();
     index = delivery.last() ? 0 : index + 1;
     return true;
   }

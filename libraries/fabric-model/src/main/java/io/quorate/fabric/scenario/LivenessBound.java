@@ -2,7 +2,6 @@ package io.quorate.fabric.scenario;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Tenant;
 import io.quorate.fabric.app.Workload;
@@ -17,19 +16,15 @@ import java.util.Set;
 /**
  * The time after healing within which every request must be answered, and again within which every
  * replica must catch up. It includes the time by which clocks are set back, the time that each
- * reconfiguration needs to fill a window, and the time that the group needs to serve all clients in
- * turn.
+ * reconfiguration takes, and the time that the group needs to serve all clients in turn.
  */
 public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faults) {
 
   /** Election timeouts allowed for electing a leader. */
   private static final long ELECTIONS_MAX = 20;
 
-  /**
-   * Slots that a leader proposes again at a time, and so the least that it fills in a round before
-   * a change is in force: more go out at once, but a link's queue may not hold them.
-   */
-  private static final int REPEATED_SLOTS = 64;
+  /** Retransmission intervals allowed until a change of the group is in force. */
+  private static final long CHANGE_ROUNDS = 8;
 
   /** BFD packets allowed until a healed link counts as up. */
   private static final long BFD_INTERVALS = 3;
@@ -100,14 +95,9 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
   private long changeNs() {
     return fabric.services().stream()
         .map(Tenant::group)
-        .mapToLong(group -> rounds(group) * group.retransmitTicks() * group.tickNs())
+        .mapToLong(group -> CHANGE_ROUNDS * group.retransmitTicks() * group.tickNs())
         .max()
         .orElse(0);
-  }
-
-  private static long rounds(PaxosGroup group) {
-    return Math.ceilDiv(
-        group.windowSlots(), Math.min(REPEATED_SLOTS, group.limits().inFlightSlots()));
   }
 
   /** By how much all clocks together are set back. */

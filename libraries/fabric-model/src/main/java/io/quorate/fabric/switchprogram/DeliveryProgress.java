@@ -21,7 +21,7 @@ final class DeliveryProgress {
 
     static Position after(Effect.Deliver deliver) {
       return deliver.last()
-          ? new Position(deliver.slot() + 1, 0)
+          ? new Position(deliver.nextSlot(), 0)
           : new Position(deliver.slot(), deliver.index() + 1);
     }
 

@@ -115,6 +115,10 @@ final class LoggedHostSide implements HostSide, HostOutput {
 
   @Override
   public void delivered(Effect.Deliver delivery, boolean isNew) {
+    if (delivery.value().isRange()) {
+      hosts.deliveredRange(delivery.slot(), delivery.value().slots());
+      return;
+    }
     boolean isExecuted = delivery.outcome() == Execution.Outcome.EXECUTED;
     byte[] value = isExecuted ? delivery.value().bytes() : NOTHING;
     if (isExecuted && delivery.value().session() == tickSession) {

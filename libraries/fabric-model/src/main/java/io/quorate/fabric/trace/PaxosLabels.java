@@ -124,7 +124,14 @@ public final class PaxosLabels implements Traceable {
     return describe(
         message,
         value ->
-            value.isNoop() ? "no-op" : Long.toHexString(value.session()) + ":" + value.sequence());
+            value.isNoop()
+                ? noop(value)
+                : Long.toHexString(value.session()) + ":" + value.sequence());
+  }
+
+  /** The name of a no-op, with the length of a range. */
+  public static String noop(Value noop) {
+    return noop.isRange() ? "no-op for " + noop.slots() + " slots" : "no-op";
   }
 
   /** As {@link #describe(Message)}, with these names for values. */

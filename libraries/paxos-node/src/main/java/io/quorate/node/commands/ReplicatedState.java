@@ -102,7 +102,7 @@ public final class ReplicatedState {
       }
       sessions.evict();
     }
-    nextSlot++;
+    nextSlot += value.slots();
   }
 
   /** Skips a repeated batch, and one that follows a lost batch: its sender will repeat both. */

@@ -2,6 +2,7 @@ package io.quorate.node.membership;
 
 import io.quorate.node.commands.ReplicaSession;
 import io.quorate.node.commands.ReplicatedState;
+import io.quorate.node.engine.Formats;
 import io.quorate.node.engine.GroupContext;
 import io.quorate.node.engine.ReplicaDriver;
 import io.quorate.node.engine.Ticks;
@@ -46,6 +47,11 @@ public final class Reconfigurer {
     this.replica = driver.replica();
     this.state = state;
     this.session = new ReplicaSession(group.random());
+    followFormat();
+  }
+
+  private void followFormat() {
+    replica.useRanges(state.format() >= Formats.FOURTH);
   }
 
   public void onAck(int node, long deliveredBelow) {
@@ -61,11 +67,12 @@ public final class Reconfigurer {
   }
 
   public void tick() {
+    followFormat();
     reports.values().removeIf(report -> group.now() - report.tick() > Ticks.ELECTION);
     if (!replica.isLeader()) {
       proposed = null;
     } else if (driver.isReconfiguring()) {
-      driver.heartbeat(); // The change takes a window of slots, which only heartbeats open.
+      driver.heartbeat(); // The change waits for the progress of the followers.
     } else if (!driver.isPaused() && !handOverIfLeaving()) {
       propose(nextStep(replica.configuration(), state.roster()));
     }

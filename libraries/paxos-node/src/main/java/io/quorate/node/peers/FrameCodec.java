@@ -83,7 +83,12 @@ public final class FrameCodec {
 
   private static int format(NodeFrame frame) {
     return switch (frame) {
-      case NodeFrame.Paxos(Envelope envelope) -> Encoder.version(envelope.message());
+      case NodeFrame.Paxos(Envelope envelope) ->
+          switch (Encoder.version(envelope.message())) {
+            case 1 -> Formats.OLDEST;
+            case 2 -> Formats.SECOND;
+            default -> Formats.FOURTH;
+          };
       case NodeFrame.Digest _, NodeFrame.ProgressRequest _, NodeFrame.Progress _ -> Formats.THIRD;
       default -> Formats.OLDEST;
     };

@@ -1,7 +1,10 @@
 package io.quorate.node.snapshots;
 
 import io.quorate.node.commands.ReplicatedState;
+import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
+import io.quorate.paxos.consensus.HighestVotes;
+import io.quorate.paxos.message.Message.Vote;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.ArrayList;
@@ -16,7 +19,7 @@ public final class LogReplay {
   private final ReplicatedState state;
   private final Consumer<Value> onApplied;
   private final List<StoreRecord> sinceCheckpoint = new ArrayList<>();
-  private final NavigableMap<Long, Value> votes = new TreeMap<>();
+  private final NavigableMap<Long, Vote> votes = new TreeMap<>();
   private final NavigableMap<Long, Value> chosen = new TreeMap<>();
   private long logBytes;
 
@@ -44,7 +47,8 @@ public final class LogReplay {
     }
     switch (record) {
       case StoreRecord.Checkpoint checkpoint -> restartFrom(checkpoint);
-      case StoreRecord.Voted voted -> votes.put(voted.slot(), voted.value());
+      case StoreRecord.Voted(Ballot ballot, long slot, Value value) ->
+          votes.put(slot, new Vote(slot, ballot, value));
       case StoreRecord.Delivered delivered -> deliver(delivered);
       case StoreRecord.Started _, StoreRecord.Promised _ -> {}
     }
@@ -58,8 +62,10 @@ public final class LogReplay {
    * @return the number of those slots
    */
   public int applyVotes() {
-    NavigableMap<Long, Value> held = new TreeMap<>(votes.tailMap(state.nextSlot()));
-    held.putAll(chosen.tailMap(state.nextSlot()));
+    HighestVotes highest = new HighestVotes();
+    votes.values().forEach(highest::add);
+    chosen.forEach(highest::addChosen);
+    NavigableMap<Long, Value> held = highest.from(state.nextSlot());
     while (!held.isEmpty() && state.nextSlot() <= held.lastKey()) {
       state.apply(held.getOrDefault(state.nextSlot(), Value.NOOP), (_, _) -> {});
     }
@@ -77,8 +83,8 @@ public final class LogReplay {
     votes.clear();
     chosen.clear();
     for (StoreRecord.Held held : checkpoint.held()) {
-      if (held.voted() != null) {
-        votes.put(held.slot(), held.voted());
+      if (held.votedIn() != null && held.voted() != null) {
+        votes.put(held.slot(), new Vote(held.slot(), held.votedIn(), held.voted()));
       }
       if (held.chosen() != null) {
         chosen.put(held.slot(), held.chosen());
@@ -87,8 +93,8 @@ public final class LogReplay {
   }
 
   private void deliver(StoreRecord.Delivered delivered) {
-    Value voted = votes.remove(delivered.slot());
-    Value value = delivered.value() == null ? voted : delivered.value();
+    Vote vote = votes.remove(delivered.slot());
+    Value value = delivered.value() == null && vote != null ? vote.value() : delivered.value();
     if (value == null || delivered.slot() > state.nextSlot()) {
       throw new DamagedStateException("its log lacks a value at slot " + delivered.slot(), null);
     }

@@ -25,6 +25,9 @@ public final class RecentValues {
   /** A value whose bytes are in the queue. */
   private record Packed(long session, long sequence, long position, int length) implements Kept {}
 
+  /** A slot that the range in an earlier slot fills. */
+  private record InRange() implements Kept {}
+
   private static final Kept DROPPED = new Whole(Value.NOOP);
 
   private final ByteQueue packed = new ByteQueue();
@@ -61,6 +64,7 @@ public final class RecentValues {
     }
     return switch (values.get(head + (int) offset)) {
       case Whole(Value value) -> value;
+      case InRange _ -> null;
       case Packed(long session, long sequence, long position, int length) ->
           Value.of(session, sequence, packed.get(position, length));
     };
@@ -73,8 +77,12 @@ public final class RecentValues {
             ? new Whole(value)
             : new Packed(
                 value.session(), value.sequence(), packed.add(value.bytes()), value.length()));
-    bytes += size(value);
-    node.recentBytes += size(value);
+    for (int slot = 1; slot < value.slots(); slot++) {
+      values.add(new InRange());
+    }
+    int added = size(value) + (value.slots() - 1) * OVERHEAD_BYTES;
+    bytes += added;
+    node.recentBytes += added;
     if (node.recentBytes > budget) {
       shrinkTo(Math.max(budget / node.groups, bytes - (node.recentBytes - budget)));
     }
@@ -105,6 +113,7 @@ public final class RecentValues {
   private int drop(Kept oldest) {
     return switch (oldest) {
       case Whole(Value value) -> size(value);
+      case InRange _ -> OVERHEAD_BYTES;
       case Packed(long _, long _, long position, int length) -> {
         packed.dropBelow(position + length);
         yield OVERHEAD_BYTES + length;

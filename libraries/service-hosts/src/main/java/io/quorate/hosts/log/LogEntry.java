@@ -72,7 +72,9 @@ public record LogEntry(
     /** Moves the clock of hosts that get {@link Step}s. */
     TICK,
     /** A {@link Ruling} on an earlier step. */
-    RULING
+    RULING,
+    /** No-ops in several slots. Its packet is the number of those slots, in four bytes. */
+    RANGE
   }
 
   /**
@@ -200,7 +202,8 @@ public record LogEntry(
   /** The position of the following entry. */
   Position next() {
     return isLast
-        ? new Position(position.slot() + 1, 0)
+        ? new Position(
+            position.slot() + (kind == Kind.RANGE ? ByteBuffer.wrap(packet).getInt() : 1), 0)
         : new Position(position.slot(), position.index() + 1);
   }
 
@@ -289,6 +292,7 @@ public record LogEntry(
     return switch (kind) {
       case NOTHING, PIECE -> true;
       case REQUEST, RETRY -> Request.isDatagram(packet) && !Stamps.isTick(packet);
+      case RANGE -> packet.length == Integer.BYTES && ByteBuffer.wrap(packet).getInt() > 1;
       case TICK -> clock != null;
       case RULING -> clock != null && Ruling.decode(packet) != null;
     };

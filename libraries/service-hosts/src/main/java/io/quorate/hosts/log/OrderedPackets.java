@@ -5,6 +5,7 @@ import io.quorate.hosts.driver.HostOutput.Count;
 import io.quorate.hosts.driver.HostSetup;
 import io.quorate.hosts.log.LogEntry.Kind;
 import io.quorate.hosts.log.LogEntry.Position;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +108,16 @@ public final class OrderedPackets {
    * Takes a delivery, which may be a repeated one; {@code value} is empty unless it was executed.
    */
   public void delivered(Position position, boolean isLast, byte[] value) {
-    LogEntry entry = new LogEntry(position, isLast, Kind.PIECE, 0, 0, value);
+    delivered(new LogEntry(position, isLast, Kind.PIECE, 0, 0, value));
+  }
+
+  /** Takes the delivery of a range of no-ops. */
+  public void deliveredRange(long slot, int slots) {
+    byte[] count = ByteBuffer.allocate(Integer.BYTES).putInt(slots).array();
+    delivered(new LogEntry(new Position(slot, 0), true, Kind.RANGE, 0, 0, count));
+  }
+
+  private void delivered(LogEntry entry) {
     reached(entry.next());
     if (unwritten.isEmpty() && write(entry)) {
       return;

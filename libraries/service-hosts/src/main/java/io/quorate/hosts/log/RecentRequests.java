@@ -80,6 +80,9 @@ final class RecentRequests {
   }
 
   private LogEntry classify(LogEntry value, Consumer<Count> dropped) {
+    if (value.kind() == Kind.RANGE) {
+      return entry(value, Kind.RANGE, 0, value.packet(), log.clock());
+    }
     if (log.clock() != null && Ruling.decode(value.packet()) != null) {
       return entry(value, Kind.RULING, 0, value.packet(), log.clock());
     }

@@ -309,7 +309,7 @@ public final class PacketFeed extends Feed {
       }
       long untilNs =
           switch (entry.kind()) {
-            case NOTHING, PIECE -> nowNs;
+            case NOTHING, RANGE, PIECE -> nowNs;
             case REQUEST -> send(offset, entry, nowNs);
             case TICK, RULING -> throw new AssertionError("a log with ticks needs steps");
             case RETRY -> queueRetry(offset, entry, nowNs);
