@@ -42,6 +42,8 @@ class Disk:
 
     def shut_down(self) -> None:
         """From now on nothing reaches the device."""
+        # Without the mount, the call would shut down the file system of the whole machine.
+        assert os.path.ismount(self.path), f"{self.path} is not mounted"
         folder = os.open(self.path, os.O_RDONLY)
         fcntl.ioctl(folder, EXT4_IOC_SHUTDOWN, struct.pack("I", WITHOUT_FLUSH))
         os.close(folder)
