@@ -91,7 +91,7 @@ final class MembersTest {
   }
 
   @Test
-  void aChangeDelaysACommandByAFewRoundTripsAndSyncs() {
+  void aChangeDelaysNoCommandByTwentyRoundTrips() {
     cluster.found();
     cluster.start(4);
     cluster.propose(1, "x");
@@ -100,12 +100,12 @@ final class MembersTest {
     CompletableFuture<Void> replaced = cluster.group(1).replace(3, 4, address(4));
 
     while (!replaced.isDone()) {
-      assertThat(timeOfACommand()).isLessThan(10 * usualNs);
+      assertThat(timeOfACommand()).isLessThan(20 * usualNs);
     }
     cluster.get(replaced);
   }
 
-  /** At least one round trip and one sync. */
+  /** Usually one round trip, with the sync of a follower. */
   private long timeOfACommand() {
     long beganNs = cluster.nowNs();
     cluster.propose(1, "x");

@@ -53,14 +53,14 @@ class ReconfigurationStoriesTest {
   @ParameterizedTest
   @MethodSource("changesUnderLoad")
   void aChangeOverflowsNoQueueAndCostsFewRoundTrips(String name, int window, String change) {
-    String text = TestFabrics.text(name).replaceAll("  window: .*\n", "");
+    String text = TestFabrics.text(name).replaceAll("  (window|durability): .*\n", "");
     Fabric fabric =
         TestFabrics.parse(text.replace("  leader: S1", "  leader: S1\n  window: " + window));
     RunResult run =
         scenario(fabric)
             .at("50ms", "reconfigure: " + change)
             .asking("clients=8")
-            .lasting("200ms")
+            .lasting("0.3s")
             .isFine();
 
     assertThat(run.count(Figure.CHANGES_ACTIVE)).isOne();

@@ -50,6 +50,7 @@ public final class PacketFeed extends Feed {
   public final Loan loan;
 
   private final LostDatagrams losses = new LostDatagrams();
+  private final BacklogPace backlog = new BacklogPace();
   private final Proof proof;
   private final HeldReplies held;
   private final ReplyMatcher matcher;
@@ -301,6 +302,7 @@ public final class PacketFeed extends Feed {
           return endNs;
         }
         registers.setReplaying(false);
+        backlog.begin(lastSent(), log.requests(), nowNs);
       }
       LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.writtenAt(offset);
       isBlocked = false;
@@ -348,8 +350,12 @@ public final class PacketFeed extends Feed {
               || (goesAlone(offset, request.number()) && !unread.isEmpty())
               || !unread.hasRoomFor(request);
       long untilNs = isFull ? Long.MAX_VALUE : matcher.holdsBackUntil(request);
-      untilNs =
-          untilNs > nowNs || counts(offset) ? untilNs : proof.allowsNs(request, matcher.hasIds());
+      if (untilNs <= nowNs) {
+        untilNs =
+            counts(offset)
+                ? backlog.allowsNs(request.number(), log.requests())
+                : proof.allowsNs(request, matcher.hasIds());
+      }
       if (untilNs > nowNs) {
         return untilNs;
       }
