@@ -13,6 +13,7 @@ import io.quorate.openflow.Scope;
 import io.quorate.openflow.SwitchTables;
 import io.quorate.ovs.link.LinkControl;
 import io.quorate.ovs.link.LinkProcess;
+import io.quorate.ovs.port.SocketBuffers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,14 +192,13 @@ public final class LiveFabric implements Deployment {
   }
 
   private void startSwitch(Consumer<String> beforeStep) {
-    withBuffers(() -> {
-      note(daemons.startSwitch());
-      beforeStep.accept("bridges");
-      bridges.create(switches());
-      bridges.verify(switches());
-      bonds.install();
-      giveSockets();
-    });
+    note(daemons.startSwitch());
+    beforeStep.accept("bridges");
+    bridges.create(switches());
+    bridges.verify(switches());
+    bonds.install();
+    giveSockets();
+    enlargeBuffers();
   }
 
   /** Connects to the link process, which exists with emulated links only. The caller closes it. */
@@ -206,11 +206,16 @@ public final class LiveFabric implements Deployment {
     return LinkControl.connect(files.linkSocket());
   }
 
-  void withBuffers(Runnable work) {
-    String refused = SocketBuffers.raised(state.socketBufferBytes(), work);
-    if (!refused.isEmpty()) {
-      warnings.add(refused);
-    }
+  /** Call it when Open vSwitch has opened new ports. */
+  void enlargeBuffers() {
+    int bytes = state.socketBufferBytes();
+    state
+        .process(OvsDaemons.SWITCH)
+        .filter(_ -> bytes > 0)
+        .map(each -> SocketBuffers.enlarge(each.pid(), bytes))
+        .filter(obstacle -> !obstacle.isEmpty())
+        .ifPresent(obstacle ->
+            warnings.add("cannot enlarge the socket buffers, so bursts may be lost: " + obstacle));
   }
 
   private synchronized void remember(RunState next) {
@@ -467,14 +472,13 @@ public final class LiveFabric implements Deployment {
   }
 
   public synchronized void startSwitchDaemon() {
-    withBuffers(() -> {
-      note(daemons.startSwitch());
-      daemons.vsctl("show");
-      bridges.verify(present());
-      bridges.restore(present());
-      bonds.install();
-      giveSockets();
-    });
+    note(daemons.startSwitch());
+    daemons.vsctl("show");
+    bridges.verify(present());
+    bridges.restore(present());
+    bonds.install();
+    giveSockets();
+    enlargeBuffers();
   }
 
   /** Makes the bridges send their IPFIX templates again. */
@@ -501,11 +505,10 @@ public final class LiveFabric implements Deployment {
   /** Makes a bridge again that was taken away; it has no flows. */
   public void createBridge(String switchName) {
     Switch each = switchNamed(switchName);
-    withBuffers(() -> {
-      bridges.create(List.of(each));
-      bridges.verify(List.of(each));
-      giveSockets();
-    });
+    bridges.create(List.of(each));
+    bridges.verify(List.of(each));
+    giveSockets();
+    enlargeBuffers();
   }
 
   /** Switches whose bridges the database names. */

@@ -129,15 +129,14 @@ public final class Rewiring {
         links.attachAdded();
       }
     }
-    after.withBuffers(() -> {
-      if (!parts.switches().isEmpty()) {
-        after.bridges().create(parts.switches());
-        after.giveSockets();
-      }
-      plugs(change.after(), parts).forEach(e -> after.bridges().addPort(e.at(), e.port()));
-      after.bonds().install(parts.hosts());
-      after.bridges().verify(change.after().switches());
-    });
+    if (!parts.switches().isEmpty()) {
+      after.bridges().create(parts.switches());
+      after.giveSockets();
+    }
+    plugs(change.after(), parts).forEach(e -> after.bridges().addPort(e.at(), e.port()));
+    after.bonds().install(parts.hosts());
+    after.bridges().verify(change.after().switches());
+    after.enlargeBuffers();
     after.bridges().awaitBfd();
   }
 

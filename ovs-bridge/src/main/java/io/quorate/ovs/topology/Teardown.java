@@ -79,7 +79,6 @@ public final class Teardown {
     // No process is left that could create a namespace, so this list is final.
     List<String> rest = namespaces();
     rest.forEach(each -> Namespaces.delete(shell, each));
-    SocketBuffers.mend();
     return any || !rest.isEmpty();
   }
 

@@ -4,8 +4,7 @@
  * on the fabric.
  *
  * <p>The daemons of Open vSwitch run in the namespace {@code q-NAME-sw}, and a replica's process is
- * behind port 100 of its switch. While the ports are created, {@code net.core.rmem_default} and
- * {@code net.core.wmem_default} are raised to 4 MiB.
+ * behind port 100 of its switch. No setting of the whole machine is changed.
  *
  * <p>Internal: may change in any version.
  */

@@ -92,7 +92,6 @@ final class KilledUpTest {
 
   @Test
   void atAnyMoment() throws IOException, InterruptedException {
-    String before = Scratch.bufferBytes();
     Random random = new Random(1);
     Path state = RunFile.STATE.in(scratch.root().resolve(FABRIC));
     for (int i = 0; i < KILLS; i++) {
@@ -107,7 +106,6 @@ final class KilledUpTest {
 
       // What the killed process had started may still have been at work when it was looked for.
       assertThat(scratch.leftovers(FABRIC)).as("kill %d", i).isEmpty();
-      assertThat(Scratch.bufferBytes()).isEqualTo(before);
     }
   }
 }

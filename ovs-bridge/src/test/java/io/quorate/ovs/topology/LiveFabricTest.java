@@ -22,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,18 +108,27 @@ final class LiveFabricTest {
   }
 
   @Test
-  void theSwitchesSocketsHaveLargeBuffersAndTheMachinesDefaultIsAsBefore() throws IOException {
-    String before = Scratch.bufferBytes();
+  void theSwitchesPortsHaveLargeBuffersAndOtherSocketsTheMachinesDefault() {
     LiveFabric live = scratch.up("wan-three", DIRECT);
-
-    assertThat(buffers(live)).hasSizeGreaterThan(20).allMatch(each -> each.contains("rb4194304"));
-    assertThat(Scratch.bufferBytes()).isEqualTo(before);
+    assertOnlyPortsHaveLargeBuffers(live);
 
     live.stopSwitchDaemon(false);
     live.startSwitchDaemon();
+    assertOnlyPortsHaveLargeBuffers(live);
 
+    live.deleteBridge("S1");
+    live.createBridge("S1");
+    assertOnlyPortsHaveLargeBuffers(live);
+  }
+
+  private void assertOnlyPortsHaveLargeBuffers(LiveFabric live) {
     assertThat(buffers(live)).hasSizeGreaterThan(20).allMatch(each -> each.contains("rb4194304"));
-    assertThat(Scratch.bufferBytes()).isEqualTo(before);
+    // The database starts first. The switch's listeners would have inherited a raised default.
+    String listeners = scratch.runIn(live.names().switchNamespace(), "ss", "-xlm");
+    assertThat(listeners).contains("db.sock", ".mgmt");
+    assertThat(Pattern.compile("rb\\d+,t\\d+,tb\\d+").matcher(listeners).results())
+        .extracting(each -> each.group().replaceFirst(",t\\d+", ""))
+        .satisfies(sizes -> assertThat(Set.copyOf(sizes)).hasSize(1));
   }
 
   /** The kernel's lines on the sockets that the switch reads frames from. */

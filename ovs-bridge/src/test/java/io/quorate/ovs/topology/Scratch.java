@@ -10,8 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** A root of live fabrics that is this test's alone; closing it leaves nothing, whatever failed. */
@@ -67,22 +65,6 @@ public final class Scratch implements AutoCloseable {
         .run(
             Stream.concat(Shell.in(namespace).stream(), List.of(command).stream())
                 .toArray(String[]::new));
-  }
-
-  /**
-   * The machine's default for the buffers of sockets. Other fabrics, of other tests, raise it for a
-   * moment while they begin, and it is waited for until none does.
-   */
-  public static String bufferBytes() throws IOException {
-    Path setting = Path.of("/proc/sys/net/core/rmem_default");
-    String raised = Integer.toString(UpOptions.SOCKET_BUFFER_BYTES);
-    long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-    String now = SocketBuffers.value(setting);
-    while (now.equals(raised) && System.nanoTime() < endNs) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-      now = SocketBuffers.value(setting);
-    }
-    return now;
   }
 
   /** Everything of a fabric that is left: namespaces, processes and files. */

@@ -36,15 +36,11 @@ record MachineCheck(Checkup checkup) {
   private static final String DEBIAN_PYTHON = "/usr/bin/python3";
   private static final Path TUN = Path.of("/dev/net/tun");
 
-  /** Only the machine's own network namespace has this setting. */
-  private static final Path OWN_NAMESPACE_ONLY = Path.of("/proc/sys/net/core/netdev_max_backlog");
-
   void run() {
     programs();
     tun();
     capabilities();
     nativeAccess();
-    ownNamespace();
     kernelDatapath();
     bpfPrograms();
     appArmor();
@@ -128,17 +124,6 @@ record MachineCheck(Checkup checkup) {
           "Java",
           "it was started without native access, which raw ports need",
           "start with ./quorate, or java --enable-native-access=ALL-UNNAMED");
-    }
-  }
-
-  private void ownNamespace() {
-    if (!Files.exists(OWN_NAMESPACE_ONLY)) {
-      checkup.warning(
-          "socket-buffers",
-          "net.core.rmem_default",
-          "it cannot be raised outside the initial network namespace, so the switches' buffers"
-              + " hold only about 250 small frames",
-          "run outside this namespace, or set it to 4194304 on the machine");
     }
   }
 

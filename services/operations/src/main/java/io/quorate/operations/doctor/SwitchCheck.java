@@ -169,7 +169,7 @@ record SwitchCheck(Checkup checkup) {
             "socket-buffers",
             run.directory().toString(),
             "the buffers of " + small + " of its switch ports hold only about 250 small frames",
-            "rebuild it where net.core.rmem_default can be raised");
+            "rebuild it on Linux 5.6 or later; a container needs CAP_SYS_PTRACE, and a machine whose net.core.rmem_max is 2097152 or more");
       }
     }
   }

@@ -255,7 +255,7 @@ final class DoctorTest {
   @Test
   void anUnrestrictedProcessLacksNothing() throws IOException, InterruptedException {
     assertThat(Examination.under("env"))
-        .doesNotContain("tun-missing", "capabilities", "native-access", "socket-buffers");
+        .doesNotContain("tun-missing", "capabilities", "native-access");
   }
 
   @Test
@@ -275,11 +275,6 @@ final class DoctorTest {
   @Test
   void noNativeAccess() throws IOException, InterruptedException {
     assertThat(Examination.run(List.of("env"), List.of())).contains("native-access");
-  }
-
-  @Test
-  void anotherNetworkNamespace() throws IOException, InterruptedException {
-    assertThat(Examination.under("unshare", "-n")).contains("socket-buffers");
   }
 
   @Test
