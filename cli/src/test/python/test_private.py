@@ -118,6 +118,27 @@ class Private(unittest.TestCase):
         fabric.live("backup", "monday")
         self.assertIn(b"stock", Path("monday/dump.rdb").read_bytes())
 
+    def test_backup_belongs_to_its_taker(self):
+        """The server does not give itself its files, so the restore must."""
+        Path("first").mkdir()
+        Path("first/journal").touch(0o600)
+        run("chown", "-R", "redis:", "first")
+        Path("/srv/ledger.py").write_text(LEDGER)
+        as_redis = "setpriv --reuid redis --regid redis --clear-groups"
+        server = f"exec {as_redis} /usr/bin/python3 -S /srv/ledger.py $SERVER_DIR/journal"
+        up = ["up", RECIPE / "fabric.yaml", "--criu", "none", "--data-in-files", "--server", server, "--files"]
+        fabric.live(*up, "first")
+        self.assertEqual(deposit(70), "70")
+
+        run("env", "SUDO_UID=54321", "SUDO_GID=54321", QUORATE, "live", "backup", "monday")
+
+        self.assertEqual(set(run("find", "monday", "-printf", "%U:%G\\n").split()), {"54321:54321"})
+        self.assertEqual(Path("monday").stat().st_mode & 0o777, 0o700)
+        fabric.live("down", "redis", "--delete-data")
+        fabric.live(*up, "monday")
+        self.assertEqual(deposit(5), "75")
+        self.assertEqual(os.listdir(RUN / "servers/h1.files"), ["journal"])
+
     def assert_draws_and_changes(self, name: str, variable: str) -> None:
         recipe = RECIPE.parent / name
         words = ["up", recipe / "fabric.yaml", "--links", "direct", "--tcp", "--server", recipe / "serve"]

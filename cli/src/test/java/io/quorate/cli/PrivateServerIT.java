@@ -17,6 +17,7 @@ final class PrivateServerIT extends BesideMininet {
     "temporary_files, python3, python3",
     "redis_for_other_machines, redis-server, redis-server",
     "redis_with_a_password_in_its_command, redis-server, redis-server",
+    "backup_belongs_to_its_taker, redis-server, redis-server",
     "postgresql, pg_ctlcluster, postgresql",
     "mariadb, mariadbd, mariadb-server",
     "dns, knotd, knot"

@@ -1,6 +1,7 @@
 package io.quorate.operations.server;
 
 import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.operations.OperationFailure;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
@@ -110,6 +111,7 @@ public record FirstFiles(Path runDirectory, @Nullable Path given) {
   void copyTo(Path folder) {
     if (!digest().isEmpty()) {
       copy(copy(), folder);
+      UncheckedIo.run(() -> BackupOwners.giveBack(folder));
     }
   }
 
@@ -125,6 +127,7 @@ public record FirstFiles(Path runDirectory, @Nullable Path given) {
     if (runDirectory.toFile().getCanonicalFile().toPath().startsWith(real)) {
       throw unfit("the fabric's own folder is inside it; keep the two apart");
     }
+    BackupOwners.check(real);
     return real;
   }
 

@@ -6,6 +6,7 @@ import io.quorate.base.disk.FileTrees;
 import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.operations.OperationFailure;
 import io.quorate.operations.plan.FolderVote;
+import io.quorate.operations.server.BackupOwners;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
@@ -57,13 +58,12 @@ public final class LiveBackup {
           Files.createTempDirectory(out.resolveSibling("."), out.getFileName() + ".partial");
       try {
         HostStatus source = copyBestHost(draft, logger);
-        Path files =
-            Files.setPosixFilePermissions(
-                draft.resolve("files"), Files.getPosixFilePermissions(draft));
+        Path files = draft.resolve("files");
         if (FileTrees.list(files).isEmpty()) {
           throw refusal(
               "the server has no files, so its data is only in memory; --flush names a command that writes the data to $SERVER_DIR");
         }
+        BackupOwners.takeOver(files);
         new Shell(live.runDirectory()).run("sync", "--file-system", files.toString());
         AtomicFile.renameDurably(files, out);
         return source;
