@@ -7,6 +7,7 @@ import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.NetworkNamespace;
+import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
@@ -183,6 +184,12 @@ final class ListeningMachinesTest {
         awaitAllReady();
         IntStream.range(0, answers.length()).forEach(each -> awaitAnswers(answers, each));
       }
+      Patience.until(
+          "the frames stay clear",
+          () ->
+              TestMachines.NAMES.stream()
+                  .map(each -> new AgentFiles(machines.runDirectory(each, "three-machines")))
+                  .noneMatch(AgentFiles::needsClearFrames));
       signal("STOP", "m1");
       awaitAnswers(answers, 0);
       signal("CONT", "m1");

@@ -1,11 +1,15 @@
 package io.quorate.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fixture.Patience;
 import io.quorate.hosts.driver.RestartOrder;
+import io.quorate.hosts.log.LogEntry;
+import io.quorate.hosts.step.Step;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.service.JoinedStatus;
 import io.quorate.operations.service.RunningService;
@@ -24,12 +28,15 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -89,14 +96,53 @@ final class MachineImagesTest {
         .noneMatch(line -> line.matches(".*(answered|otherwise than|cannot be loaded).*"));
   }
 
+  /** The seeds cross in a tick, in a restart's plan, and in what m3 fetches after its absence. */
   @Test
-  void allMachinesRestartFromTheFilesOfOne() throws Exception {
+  @Live(programs = "python3")
+  void allMachinesRestartFromTheFilesOfOneAndNoSeedCrossesATunnelInClear() throws Exception {
+    Path capture = root.resolve("underlay");
+    Process tap = machines.tap(capture);
+    List<String> seeds = new ArrayList<>();
+    try {
+      restartFromTheFilesOfOne(() -> seeds.add(newestSeed()));
+    } finally {
+      tap.destroy();
+    }
+
+    String seen = Files.readString(capture, ISO_8859_1);
+    assertThat(seen.contains("z\1QP")).as("the capture has an ACCEPT").isTrue();
+    assertThat(seeds).hasSize(2).doesNotHaveDuplicates();
+    assertThat(seeds.stream().filter(seen::contains).count()).as("seeds in clear").isZero();
+    assertThat(seen.contains("INCRBY counter")).as("a request in clear").isFalse();
+  }
+
+  private String newestSeed() {
+    SwitchFiles files = new SwitchFiles(machines.runDirectory("m1", NAME), "S1");
+    byte[] log =
+        UncheckedIo.get(() ->
+            Files.readAllBytes(
+                FileTrees.list(files.registers(0).resolveSibling("hosts")).stream()
+                    .filter(each -> each.getFileName().toString().startsWith("log1-"))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow()));
+    LogEntry.Clock clock = null;
+    int at = 0;
+    for (LogEntry entry; (entry = LogEntry.decode(log, at)) != null; at += entry.length()) {
+      clock = entry.clock();
+    }
+    Step.Seed seed = Objects.requireNonNull(clock).seed();
+    return new String(
+        ByteBuffer.allocate(16).putLong(seed.high()).putLong(seed.low()).array(), ISO_8859_1);
+  }
+
+  private void restartFromTheFilesOfOne(Runnable afterEachWrite) throws Exception {
     String[] options = {"--criu", "none", "--data-in-files"};
     for (String machine : List.of("m1", "m2", "m3")) {
       boot(machine, options);
     }
     awaitAllInStep();
     assertThat(ask("INCRBY counter 41")).isEqualTo(":41");
+    afterEachWrite.run();
     machines.stop("m3");
     Path here = machines.runDirectory("m1", NAME);
     Deployment part = Deployments.open(here);
@@ -108,6 +154,7 @@ final class MachineImagesTest {
     awaitAllInStep();
     machines.stop("m2");
     assertThat(ask("INCR counter")).isEqualTo(":42");
+    afterEachWrite.run();
     assertThat(RunFile.KEPT.in(machines.runDirectory("m3", NAME)).resolve("environment1.json"))
         .hasSameTextualContentAs(RunFile.KEPT.in(here).resolve("environment1.json"));
     assertThat(status()).noneMatch(line -> line.matches(".*(answered|otherwise than).*"));

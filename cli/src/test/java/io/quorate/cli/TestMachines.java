@@ -124,6 +124,24 @@ final class TestMachines implements AutoCloseable {
             .start());
   }
 
+  /** Appends each frame of the underlay to this file, until the process is ended. */
+  Process tap(Path file) throws IOException {
+    String program =
+        """
+        import socket, sys
+        tap = socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(3))
+        with open(sys.argv[1], "ab", buffering=0) as out:
+            while True:
+                out.write(tap.recv(65536))
+        """;
+    Process process =
+        new ProcessBuilder(
+                "nsenter", "--net=" + namespace("net"), "python3", "-c", program, file.toString())
+            .start();
+    Patience.until("the tap does not start", () -> Files.exists(file));
+    return process;
+  }
+
   String log(String machine) {
     try {
       return Files.readString(root.resolve(machine + ".log"));

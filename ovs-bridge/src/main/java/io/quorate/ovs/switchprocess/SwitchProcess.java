@@ -18,6 +18,7 @@ import io.quorate.ovs.port.PortLoop;
 import io.quorate.ovs.port.PortState;
 import io.quorate.ovs.port.PortStatistics;
 import io.quorate.ovs.port.RawPort;
+import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.TopologyException;
@@ -58,6 +59,9 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
   /** How long it then goes on, so that the successor gets its promise. */
   private static final long LINGER_NS = 5 * MS;
 
+  /** How often the process looks whether all machines can decrypt frames. */
+  private static final long ENCRYPTION_CHECK_NS = 250 * MS;
+
   private final Switch of;
   private final LiveInstances instances = new LiveInstances();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -80,6 +84,11 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
   private final UnusedMark unused;
   private final StartBarrier barrier;
   private final InstanceFactory factory;
+
+  /** Null on one machine, whose links only root can read. */
+  private final @Nullable AgentFiles agent;
+
+  private long encryptionCheckedNs;
   private ProcessFaults faults = ProcessFaults.NONE;
   private boolean mayBlock;
   private boolean hasOwnLoop;
@@ -109,6 +118,8 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
             !live.isCaptured(),
             access.key(),
             options.port() == PortKind.FFM ? this::send : port::send);
+    this.agent = live.part().isWhole() ? null : new AgentFiles(live.runDirectory());
+    checkEncryption();
     this.turn = new SwitchTurn(fabric, frames, this);
     this.files = new SwitchFiles(live, switchName);
     this.unused = new UnusedMark(files);
@@ -187,6 +198,11 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     flows.reloadParticipants();
   }
 
+  private void checkEncryption() {
+    encryptionCheckedNs = System.nanoTime();
+    frames.encrypt(agent != null && !agent.needsClearFrames());
+  }
+
   private void logFailed(String why) {
     logger.accept(why);
     beginToEnd();
@@ -244,6 +260,9 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
 
     long nowNs = System.nanoTime();
     instances.keepNotes(nowNs);
+    if (nowNs - encryptionCheckedNs > ENCRYPTION_CHECK_NS) {
+      checkEncryption();
+    }
     if (isEnding && !instances.anyLeads()) {
       endNs = Math.min(endNs, nowNs + LINGER_NS);
     }

@@ -25,6 +25,7 @@ import java.util.Set;
  *   agent/fabric.yaml      the description, also before the part is built
  *   agent/state.json       what the machine must still know after a reboot
  *   agent/links-down.json  the links that are down, as all machines report them
+ *   agent/clear-frames     exists while another machine cannot decrypt frames
  *   agent/agent.sock       for the commands of root
  *   agent/peers.sock       for the switch processes
  *   agent/kept/            see {@link RunFile#KEPT}
@@ -90,6 +91,18 @@ public record AgentFiles(Path runDirectory) {
   Set<String> linksDown() {
     return Set.copyOf(
         read("links-down.json", LinksDown.class).map(LinksDown::links).orElse(List.of()));
+  }
+
+  public void writeClearFrames(boolean areNeeded) throws IOException {
+    if (!areNeeded) {
+      Files.deleteIfExists(file("clear-frames"));
+    } else if (!needsClearFrames()) {
+      Files.createFile(file("clear-frames"));
+    }
+  }
+
+  public boolean needsClearFrames() {
+    return Files.exists(file("clear-frames"));
   }
 
   /** Empty if there is no such file. */

@@ -40,6 +40,9 @@ public final class Roster {
   /** The machines whose probes have arrived, and whether one had the size of the longest frame. */
   private final Map<String, Boolean> probes = new LinkedHashMap<>();
 
+  /** The version that each machine has reported last, also if it is silent now. */
+  private final Map<String, String> versions = new LinkedHashMap<>();
+
   private final Set<String> down = new TreeSet<>();
   private @Nullable Founding founding;
   private List<String> obstacles = List.of();
@@ -58,6 +61,7 @@ public final class Roster {
 
   /** Returns false if the machine has said the same before. */
   public boolean heard(String machine, MachineReport report) {
+    versions.put(machine, report.setup().version());
     return !report.equals(reports.put(machine, report));
   }
 
@@ -144,6 +148,14 @@ public final class Roster {
         .map(each ->
             "%s runs version %s, with which %s cannot work; stop all machines, and upgrade them together"
                 .formatted(each.getKey(), each.getValue().setup().version(), setup.version()));
+  }
+
+  /**
+   * True while a machine is known to run a release before 0.10.0, which cannot decrypt frames. Only
+   * its own report, which comes over TLS, makes this true.
+   */
+  public boolean needsClearFrames() {
+    return versions.values().stream().anyMatch(each -> each.matches("0\\.[1-9]\\..*"));
   }
 
   private boolean namesOwnDisk(Founding other) {

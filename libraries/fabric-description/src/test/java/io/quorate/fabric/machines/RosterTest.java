@@ -72,6 +72,22 @@ class RosterTest {
   }
 
   @Test
+  void framesStayClearUntilTheLastMachineOfAnEarlierReleaseIsBackUpgraded() {
+    assertThat(new Roster(fabric, new Part(machines, "m1"), SETUP, 1, null).needsClearFrames())
+        .as("silence is no reason")
+        .isFalse();
+    first.heard("m2", report(new MachineReport.Setup("0.8.0", "file", "key"), 2));
+    first.heard("m3", report(new MachineReport.Setup("0.9.0", "file", "key"), 3));
+
+    first.heard("m2", report(new MachineReport.Setup("0.10.0", "file", "key"), 2));
+    first.lost("m3", "only its control connection may be down");
+    assertThat(first.needsClearFrames()).isTrue();
+
+    first.heard("m3", report(new MachineReport.Setup("1.0.0", "file", "key"), 3));
+    assertThat(first.needsClearFrames()).isFalse();
+  }
+
+  @Test
   void aBlockedTunnelPortIsToldFromASmallMtu() {
     first.lost("m2", "reset");
     first.heard("m2", report(SETUP, 2));

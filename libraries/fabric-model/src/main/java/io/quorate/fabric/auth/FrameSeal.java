@@ -113,10 +113,21 @@ public final class FrameSeal {
       withoutKey.increment();
       return true;
     }
+    if (openIfRight(frame)) {
+      return true;
+    }
+    (AuthField.get(frame, AT) == 0 ? missing : wrong).increment();
+    return false;
+  }
+
+  /** True if a whole Paxos message has the right code. Only that outcome is counted. */
+  public boolean openIfRight(byte[] frame) {
+    int end = AuthField.messageEnd(frame, AT, frame.length);
     // One comparison of 64 bits takes the same time wherever they differ.
-    long given = AuthField.get(frame, AT);
-    boolean right = (given ^ code(type, frame, end)) == 0;
-    (right ? opened : given == 0 ? missing : wrong).increment();
+    boolean right = (AuthField.get(frame, AT) ^ code(Ethernet.type(frame), frame, end)) == 0;
+    if (right) {
+      opened.increment();
+    }
     return right;
   }
 

@@ -2,9 +2,11 @@ package io.quorate.fabric.switchcontrol;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
+import io.quorate.fabric.auth.FrameCipher;
 import io.quorate.fabric.auth.FrameSeal;
 import io.quorate.fabric.auth.GroupKey;
 import io.quorate.fabric.switchprogram.VlanTag;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
@@ -19,6 +21,8 @@ public final class PaxosPort implements SwitchInstance.Outlet {
 
   private final Coalescer coalescer;
   private final @Nullable FrameSeal seal;
+  private final @Nullable FrameCipher cipher;
+  private boolean encrypts;
   private UnaryOperator<byte[]> steering = frame -> frame;
 
   /**
@@ -32,6 +36,20 @@ public final class PaxosPort implements SwitchInstance.Outlet {
     boolean joins = sharesFrames && fabric.sampling() == null;
     this.coalescer = new Coalescer(joins ? fabric.mtuBytes() : 0, wire);
     this.seal = key == null ? null : new FrameSeal(key, clients(fabric));
+    this.cipher = key == null ? null : new FrameCipher(key, groupsOfSwitches(fabric));
+  }
+
+  /** The clients of a state machine read Paxos messages too, and have no key. */
+  private static List<Integer> groupsOfSwitches(Fabric fabric) {
+    return fabric.services().stream()
+        .filter(each -> each.service().delivery() == Service.Delivery.PACKETS)
+        .map(each -> each.group().id())
+        .toList();
+  }
+
+  /** Says whether the values that leave are encrypted. With a key, both forms are always read. */
+  public void encrypt(boolean isOn) {
+    encrypts = isOn;
   }
 
   private static FrameSeal.Clients clients(Fabric fabric) {
@@ -49,15 +67,16 @@ public final class PaxosPort implements SwitchInstance.Outlet {
   /** Hands on each authentic message of an untagged frame, as a frame of its own. */
   void receive(byte[] frame, Consumer<byte[]> handler) {
     FrameSeal check = seal;
-    coalescer.receive(
-        frame,
-        check == null
-            ? handler
-            : message -> {
-              if (check.open(message)) {
-                handler.accept(message);
-              }
-            });
+    coalescer.receive(frame, check == null ? handler : message -> open(message, check, handler));
+  }
+
+  private void open(byte[] message, FrameSeal check, Consumer<byte[]> handler) {
+    byte[] decrypted = cipher == null ? null : cipher.decrypted(message);
+    if (decrypted != null && check.openIfRight(decrypted)) {
+      handler.accept(decrypted);
+    } else if (check.open(message)) {
+      handler.accept(message);
+    }
   }
 
   @Override
@@ -85,7 +104,7 @@ public final class PaxosPort implements SwitchInstance.Outlet {
     if (seal != null) {
       seal.seal(frame);
     }
-    return frame;
+    return encrypts && cipher != null ? cipher.encrypted(frame) : frame;
   }
 
   /** Gives the wire all frames that wait. */

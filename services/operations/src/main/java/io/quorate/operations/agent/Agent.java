@@ -308,7 +308,7 @@ public final class Agent {
       try {
         tick();
       } catch (IOException | TopologyException | OpenFlowException e) {
-        logger.accept("cannot tell the switches which links are down: " + e.getMessage());
+        logger.accept("cannot tell the switches about the other machines: " + e.getMessage());
       }
       try {
         var _ = news.tryAcquire(TICK_MS, TimeUnit.MILLISECONDS);
@@ -324,6 +324,7 @@ public final class Agent {
     Optional<Set<String>> ownDown =
         Optional.ofNullable(built).map(each -> each.switches().linksDown());
     Set<String> down;
+    boolean needsClearFrames;
     synchronized (roster) {
       peers.silences().forEach(roster::lost);
       Optional.ofNullable(kept.founding()).ifPresent(roster::founded);
@@ -331,6 +332,7 @@ public final class Agent {
       peers.announce(roster.report());
       log(roster.problems());
       down = roster.linksDown();
+      needsClearFrames = roster.needsClearFrames();
     }
     if (!down.equals(linksDown)) {
       files.writeLinksDown(down);
@@ -342,6 +344,7 @@ public final class Agent {
             .forEach(each -> Thread.startVirtualThread(() -> notice(built, each)));
       }
     }
+    files.writeClearFrames(needsClearFrames);
   }
 
   private static void notice(KeptPart.Built built, Switch at) {
