@@ -104,6 +104,12 @@ class Private(unittest.TestCase):
         self.assertIn("NOAUTH", Client()("FLUSHALL"))
         self.assertEqual(run("redis-cli", "set", "stock", 75) + run("redis-cli", "config", "rewrite"), "OK\nOK\n")
         self.assertEqual(users_of("redis-server"), {"redis"})
+        for words in (["restart"], ["resync", "h2"], ["rebuild", "redis", "--accept-loss"]):
+            code, printed = attempt("env", "REDISCLI_AUTH=second", QUORATE, "live", *words)
+            self.assertEqual((code, "$REDISCLI_AUTH" in printed, "live down" in printed), (2, True, True), printed)
+        run("env", "UNNAMED=1", QUORATE, "live", "restart")
+        run("env", "-u", "REDISCLI_AUTH", QUORATE, "live", "restart")
+        self.assertEqual(run("redis-cli", "get", "stock"), "75\n")
         fabric.live("down")
 
         os.environ["REDISCLI_AUTH"] = "second"

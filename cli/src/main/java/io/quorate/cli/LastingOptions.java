@@ -147,9 +147,9 @@ final class LastingOptions {
     }
     FirstEnvironment first = new FirstEnvironment(folder);
     List<String> changed = new ArrayList<>(first.shadowedFiles(server, Path.of("")));
-    first
-        .changedVariables(server + "\n" + ShippedRecipes.scripts(server), System.getenv())
-        .forEach(each -> changed.add("$" + each));
+    if (first.isFinal()) {
+      first.changedVariables(server, System.getenv()).forEach(each -> changed.add("$" + each));
+    }
     if (!changed.isEmpty()) {
       throw BadFile.whole(
           String.join(", ", changed),

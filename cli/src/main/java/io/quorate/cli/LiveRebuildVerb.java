@@ -51,6 +51,7 @@ final class LiveRebuildVerb implements Callable<Integer> {
     console.out().print("%s%n".formatted(live.fabric().name()));
     seen.describe().forEach(line -> console.out().print("  %s%n".formatted(line)));
     if (acceptLoss) {
+      LiveFabrics.requireSameVariables(live.runDirectory(), live.fabric());
       LiveFabric now = LiveVerb.told(console, () -> LiveRebuild.carryOut(live));
       console.out().print(outcome(live, now));
     } else if (seen.isNeeded()) {

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.hosts.driver.RestartOrder;
+import io.quorate.operations.service.LiveFabrics;
 import io.quorate.operations.service.ReplayWait;
 import io.quorate.operations.service.RunningService;
 import io.quorate.operations.service.ServiceRescue;
@@ -63,6 +64,7 @@ final class LiveRestartVerb implements Callable<Integer> {
       return cancel(restart);
     }
     restart.requireDataInFiles();
+    LiveFabrics.requireSameVariables(service.live().runDirectory(), service.live().fabric());
     ServiceRescue rescue = new ServiceRescue(service, console::complain);
     Runnable end =
         () -> {

@@ -168,11 +168,13 @@ final class LiveUpVerb implements Callable<Integer> {
     ChangedFiles changes = ChangedFiles.NONE;
     try (LiveFabric.RunLock _ = folder.lock()) {
       DataPlan.Start plan = lasting.makeWay(fabric, building.options(), launch);
-      if (plan.origin() == DataPlan.Origin.REPLAY) {
+      if (plan.origin() == DataPlan.Origin.REPLAY || plan.origin() == DataPlan.Origin.LAST_FILES) {
         servers.requireSameEnvironment(
             folder.path(),
             launch,
             "If the data is in files, the start after the next `live down` applies it");
+      }
+      if (plan.origin() == DataPlan.Origin.REPLAY) {
         changes = servers.changes(folder.path(), launch, console::complain);
         if (!changes.isEmpty() && !launch.hosts().ownFiles().holdData()) {
           throw changes.refusal();

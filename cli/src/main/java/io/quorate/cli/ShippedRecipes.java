@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 
@@ -34,13 +33,6 @@ final class ShippedRecipes {
 
   static boolean declaresDataInFiles(String server) {
     return Recipe.allOf(ServerCommand.here(server)).stream().anyMatch(Recipe::hasDataInFiles);
-  }
-
-  /** The text of the scripts that a command runs. */
-  static String scripts(String command) {
-    return ServerCommand.here(command).scripts().stream()
-        .map(ServerCommand.Script::text)
-        .collect(Collectors.joining("\n"));
   }
 
   private static Path find(Path given) {

@@ -317,6 +317,11 @@ public final class FabricProcesses implements SwitchProcesses {
   }
 
   @Override
+  public Path runDirectory() {
+    return live.runDirectory();
+  }
+
+  @Override
   public Fabric fabric() {
     return live.fabric();
   }

@@ -11,6 +11,7 @@ import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import io.quorate.paxos.Durability;
 import io.quorate.trunk.socket.ControlSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** Asks the processes of all switches of a fabric, on whatever machine they are. */
 public interface SwitchProcesses {
   Fabric fabric();
+
+  /** That of this machine. */
+  Path runDirectory();
 
   /** Throws {@link TopologyException} if the process does not answer, or refuses. */
   <A extends Record> A send(String switchName, SwitchRequest request, Class<A> answerType);

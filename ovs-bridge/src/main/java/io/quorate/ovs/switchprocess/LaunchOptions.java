@@ -175,13 +175,17 @@ public record LaunchOptions(
 
   /** Reads the options of a running fabric; throws if it never came up. */
   public static LaunchOptions of(Deployment live) {
+    return of(live.runDirectory(), live.fabric().name());
+  }
+
+  /** As {@link #of(Deployment)}, also for a machine's part that is not built now. */
+  public static LaunchOptions of(Path runDirectory, String fabricName) {
     try {
       return JsonRecords.of(
-          LaunchOptions.class, JsonText.read(RunFile.LAUNCH_OPTIONS.in(live.runDirectory())));
+          LaunchOptions.class, JsonText.read(RunFile.LAUNCH_OPTIONS.in(runDirectory)));
     } catch (IOException | IllegalArgumentException | ArithmeticException e) {
       throw new TopologyException(
-          live.fabric().name() + " has not finished its start; wait, or run `quorate live down`",
-          e);
+          fabricName + " has not finished its start; wait, or run `quorate live down`", e);
     }
   }
 }

@@ -121,6 +121,7 @@ public final class JoinedFabric implements SwitchProcesses {
   }
 
   /** That of this machine's part. */
+  @Override
   public Path runDirectory() {
     return files.runDirectory();
   }

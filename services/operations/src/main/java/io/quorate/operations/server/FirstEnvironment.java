@@ -44,12 +44,15 @@ public record FirstEnvironment(Path runDirectory) {
 
   private static final Pattern PATH_WORD = Pattern.compile("[\\w./-]+");
 
-  private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]\\w*)");
+  /** A variable as a shell script or a Python script names it. */
+  private static final Pattern VARIABLE =
+      Pattern.compile("(?:\\$\\{?|(?:getenv\\(|environ\\[|environ\\.get\\()[\"'])([A-Za-z_]\\w*)");
 
   /** These differ between two logins, or are set for each server anew. */
   private static final Pattern OF_THE_SHELL =
       Pattern.compile(
-          "PATH|HOME|PWD|USER|TMPDIR|LC_ALL|JAVA_HOME|(HOST|SERVICE|SERVER)_(?!USER)[A-Z]+");
+          "PATH|HOME|PWD|USER|LOGNAME|SHELL|TERM|TMPDIR|LC_ALL|JAVA_HOME|(SSH|SUDO)_\\w+|"
+              + "(HOST|SERVICE|SERVER)_(?!USER)[A-Z]+");
 
   private static final String STAND_IN = "mkdir -p \"$0\" && mount --bind . \"$0\" && exec \"$@\"";
 
@@ -146,6 +149,10 @@ public record FirstEnvironment(Path runDirectory) {
     if (first == null) {
       return ServerCommand.here(command);
     }
+    return follow(command, first);
+  }
+
+  private static ServerCommand follow(String command, Stored first) {
     File folder = new File(first.isFolderGone() ? here() : first.folder());
     return new ServerCommand(withProgramFrom(folder, command), folder.toPath(), first.variables());
   }
@@ -167,14 +174,16 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * The variables that this shell text names, and whose present value the servers will not get. A
-   * variable without a present value is no change.
+   * The variables that this command or its scripts name, and whose present value is not the stored
+   * one. A variable without a present value is no change.
    */
-  public List<String> changedVariables(String text, Map<String, String> present) {
-    Stored first = isFinal() ? read() : null;
+  public List<String> changedVariables(String command, Map<String, String> present) {
+    Stored first = read();
     if (first == null) {
       return List.of();
     }
+    StringBuilder text = new StringBuilder(command);
+    follow(command, first).scripts().forEach(each -> text.append('\n').append(each.text()));
     return VARIABLE
         .matcher(text)
         .results()

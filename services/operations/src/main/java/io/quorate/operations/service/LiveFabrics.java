@@ -155,7 +155,34 @@ public final class LiveFabrics {
           "no member can replay its log, so a new server could not get the data",
           "`live status` says what is left to do");
     }
+    reachable(fabricName)
+        .filter(each -> serviceHost(each.fabric(), host).isPresent())
+        .forEach(each -> requireSameVariables(each.runDirectory(), each.fabric()));
     return tellSwitchOf(host, fabricName, new SwitchRequest.Resync(host));
+  }
+
+  /**
+   * Throws if this process has another value of a variable that the servers' command names. The new
+   * servers of a running fabric get the stored value, so a leaked password would stay in force.
+   */
+  public static void requireSameVariables(Path runDirectory, Fabric fabric) {
+    FirstEnvironment first = new FirstEnvironment(runDirectory);
+    if (!first.isStored() || !Files.exists(RunFile.LAUNCH_OPTIONS.in(runDirectory))) {
+      return;
+    }
+    LaunchOptions launch = LaunchOptions.of(runDirectory, fabric.name());
+    List<String> changed = first.changedVariables(String.valueOf(launch.server()), System.getenv());
+    if (!changed.isEmpty()) {
+      boolean startApplies =
+          launch.hosts().ownFiles().holdData() && DataFolder.of(runDirectory).isPresent();
+      throw BadFile.whole(
+          "$" + String.join(", $", changed),
+          "the servers were started with another value, and would keep that value",
+          "to go on without the change, unset the variable. To apply it, "
+              + (startApplies
+                  ? "run `live down`, and then the same `live up` with the new value"
+                  : "begin a new fabric, with a backup as --files"));
+    }
   }
 
   /**

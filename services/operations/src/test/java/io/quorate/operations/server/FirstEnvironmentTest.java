@@ -54,6 +54,18 @@ final class FirstEnvironmentTest {
   }
 
   @Test
+  void aScriptIsReadInTheServersFolderAndNotInTheCallers() throws IOException {
+    Files.writeString(former.resolve("serve"), "#!/bin/sh\nexec ./server.py $SUDO_USER\n");
+    Files.writeString(
+        former.resolve("server.py"), "#!/usr/bin/python3\nserve(os.environ['SECRET'])\n");
+
+    assertThat(first().changedVariables("./serve", Map.of("SECRET", "new", "SUDO_USER", "ann")))
+        .containsExactly("SECRET");
+    assertThat(first().changedVariables("./serve", Map.of("SECRET", "old"))).isEmpty();
+    assertThat(first().changedVariables("./serve", Map.of())).isEmpty();
+  }
+
+  @Test
   void aRelativeFileCountsIfTheNewFolderHasAnotherVersion() throws IOException {
     Files.writeString(former.resolve("serve"), "the same");
     Files.writeString(present.resolve("serve"), "the same");
