@@ -165,6 +165,19 @@ class Plain(unittest.TestCase):
         self.assertIn("is stopped, and keeps its data in its log", printed)
         self.assertNotIn("not stopped", printed)
 
+    def test_folder_in_use(self):
+        """A second start, and a cancel without a restart, leave the running service alone."""
+        self.up(MEMCACHED)
+        fabric.until(lambda: memcached("set user 0 0 3\r\nann") == "STORED")
+
+        self.assertIn("is in use by the fabric", self.up(MEMCACHED, code=2))
+        ended, printed = attempt(QUORATE, "live", "restart", "--cancel")
+        self.assertEqual(ended, 2, printed)
+
+        fabric.live("down")
+        self.up(MEMCACHED)
+        fabric.until(lambda: memcached("get user") == "VALUE user 0 3 ann END")
+
     def test_forgotten_tcp(self):
         self.assertIn("add --tcp", self.up(RECIPE / "serve", code=2))
         self.up(RECIPE / "serve", "--tcp")

@@ -24,6 +24,7 @@ final class PlainCommandIT extends BesideMininet {
         "former_password",
         "new_account",
         "working_folder",
+        "folder_in_use",
         "lost_member",
         "failed_save_in_the_foreground",
         "forgotten_tcp"

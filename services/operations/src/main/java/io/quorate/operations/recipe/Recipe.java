@@ -32,7 +32,7 @@ public record Recipe(Script script) {
         .text()
         .lines()
         .filter(each -> each.startsWith(DECLARES))
-        .map(each -> List.of(each.substring(DECLARES.length()).strip().split("\\s+")))
+        .map(each -> List.of(each.substring(DECLARES.length()).strip().split("\\s+", 0)))
         .filter(words -> words.getFirst().equals(key))
         .map(words -> words.subList(1, words.size()))
         .findFirst();
@@ -54,7 +54,7 @@ public record Recipe(Script script) {
 
   private static Stream<String> namesIn(List<String> texts) {
     return texts.stream()
-        .flatMap(each -> Stream.of(each.split("[^\\w.-]+")))
+        .flatMap(each -> Stream.of(each.split("[^\\w.-]+", 0)))
         .filter(each -> !each.isEmpty());
   }
 

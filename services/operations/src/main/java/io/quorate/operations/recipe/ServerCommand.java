@@ -34,7 +34,7 @@ public final class ServerCommand {
   private static final Set<String> PREFIXES =
       Set.of(
           "if then else do { . source exec command env nice nohup ionice taskset stdbuf prlimit"
-              .split(" "));
+              .split(" ", 0));
 
   /** Commands that leave no process behind. */
   private static final Set<String> BUILTINS =
@@ -221,7 +221,7 @@ public final class ServerCommand {
   /** A path may follow an option's letter, or be one of a list. */
   private void name(String word, Path folder) {
     folders.add(folder);
-    Stream.concat(Stream.of(word), Stream.of(word.replaceFirst("^-\\w", "").split("[=:,\\s]")))
+    Stream.concat(Stream.of(word), Stream.of(word.replaceFirst("^-\\w", "").split("[=:,\\s]", 0)))
         .filter(each -> !each.isEmpty())
         .forEach(each -> resolve(folder, each).ifPresent(named::add));
   }
