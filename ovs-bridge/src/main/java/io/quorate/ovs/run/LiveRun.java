@@ -71,12 +71,9 @@ public final class LiveRun {
           scenario.faults(), LiveReport.of(result).plus(settings.ignored(scenario)));
     }
     LaunchOptions launch = LaunchOptions.of(live);
-    LaunchOptions wanted = scenario.launch(launch);
     UnusedMark.require(live);
-    if (!launch.equals(wanted) && DataMounts.folderOf(live.runDirectory()).isPresent()) {
-      throw new TopologyException(
-          "the workload needs other options than the fabric on disk has; stop the fabric with `quorate live down`, and the run builds its own");
-    }
+    LaunchOptions wanted =
+        scenario.relaunch(launch, DataMounts.folderOf(live.runDirectory()).isPresent());
     FabricProcesses processes = FabricProcesses.sharing(live, wanted, scenario.faults());
     String restart = "";
     if (needsEmulation(live, scenario)) {

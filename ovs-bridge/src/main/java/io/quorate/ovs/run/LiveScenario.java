@@ -13,6 +13,7 @@ import io.quorate.fabric.scenario.LivenessBound;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.ServersMain;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.TopologyException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +72,19 @@ public record LiveScenario(
     return given
         .withServers(given.server(), ownService())
         .withHosts(OwnService.isTimed(application) ? hosts.underTheLogsClock() : hosts);
+  }
+
+  /**
+   * As {@link #launch}, for a fabric that is up. Throws if the options of a fabric on disk would
+   * change, because its data folder is bound to them.
+   */
+  LaunchOptions relaunch(LaunchOptions running, boolean isOnDisk) {
+    LaunchOptions wanted = launch(running);
+    if (isOnDisk && !wanted.equals(running)) {
+      throw new TopologyException(
+          "the workload needs other options than the fabric on disk has; stop the fabric with `quorate live down`, and the run builds its own");
+    }
+    return wanted;
   }
 
   /**

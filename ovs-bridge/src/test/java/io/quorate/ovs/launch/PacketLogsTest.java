@@ -6,6 +6,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.hosts.LogStatus;
 import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.hosts.supervision.RestartStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.paxos.message.Message.Refusal;
 import java.nio.file.Path;
@@ -33,6 +34,44 @@ final class PacketLogsTest {
     assertThat(here.areServersTheOnlyCopy()).isTrue();
     assertThat(here.hasCopyOutside(here)).isFalse();
     assertThat(all.hasCopyOutside(here)).isEqualTo(hasCopy);
+  }
+
+  /** The first member cannot replay, and its server has had a request. */
+  @ParameterizedTest
+  @CsvSource({
+    "100, 0, true, NONE, false",
+    "0, 100, true, NONE, false",
+    "100, 0, false, STARTING, false",
+    "100, 100, false, NONE, true",
+    "0, 0, true, NONE, true"
+  })
+  void oneMemberThatCanBringTheDataBackIsEnough(
+      long bytes,
+      long stateBytes,
+      boolean canReplay,
+      RestartStatus.Stage stage,
+      boolean isRefused) {
+    InstanceStatus first =
+        member(1, log(100, 0, false, RestartStatus.Stage.NONE), host(HostStatus.State.IN_STEP, 1));
+    InstanceStatus second = member(2, log(bytes, stateBytes, canReplay, stage), List.of());
+
+    assertThat(new PacketLogs(Map.of("S1", first, "S2", second)).areServersTheOnlyCopy())
+        .isEqualTo(isRefused);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, IN_STEP, 0, false",
+    "100, GIVEN_UP, 0, false",
+    "100, IN_STEP, 1, true",
+    "100, KEPT_OUT, 0, true"
+  })
+  void withoutAReplayOnlyAServerWithDataIsProtected(
+      long bytes, HostStatus.State state, long packets, boolean isRefused) {
+    InstanceStatus member =
+        member(1, log(bytes, 0, false, RestartStatus.Stage.NONE), host(state, packets));
+
+    assertThat(new PacketLogs(Map.of("S1", member)).areServersTheOnlyCopy()).isEqualTo(isRefused);
   }
 
   @ParameterizedTest
@@ -63,10 +102,24 @@ final class PacketLogsTest {
 
   private static InstanceStatus member(
       boolean canReplay, HostStatus.State state, @Nullable List<String> unchecked) {
-    List<HostStatus> hosts = List.of(new HostStatus("h", state, 1, 0, ""));
     LogStatus log =
         new LogStatus(
             100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, false, unchecked, "", 100L);
+    return member(1, log, host(state, 1));
+  }
+
+  private static List<HostStatus> host(HostStatus.State state, long packets) {
+    return List.of(new HostStatus("h", state, packets, 0, ""));
+  }
+
+  private static LogStatus log(
+      long bytes, long stateBytes, boolean canReplay, RestartStatus.Stage stage) {
+    RestartStatus restart = new RestartStatus(0, stage, "");
+    return new LogStatus(
+        bytes, stateBytes, canReplay, 0, 0, false, 0, "", 0, null, restart, false, null, "", bytes);
+  }
+
+  private static InstanceStatus member(long nextSlot, LogStatus log, List<HostStatus> hosts) {
     return new InstanceStatus(
         0,
         1,
@@ -78,7 +131,7 @@ final class PacketLogsTest {
         0,
         false,
         false,
-        1,
+        nextSlot,
         0,
         false,
         "",
