@@ -53,6 +53,8 @@ static void collect_children(void) {
   for (long id; (id = KERNEL(wait4, -1, &status, WNOHANG | __WALL)) > 0;) {
     if (shown_id(id) == FIRST_PROCESS) exit_status = exit_status_of(status);
     bool has_failed = status != 0 && exit_status_of(status) != 128 + SIGTERM;
+    /* An end by SIGINT may count as orderly, so it must not hide another process's failure. */
+    if (failed_end != 0 && exit_status_of(status) == 128 + SIGINT) continue;
     if (has_failed && KERNEL(access, ENDING, F_OK) == 0) failed_end = exit_status_of(status);
   }
 }

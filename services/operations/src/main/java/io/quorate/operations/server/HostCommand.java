@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A user's {@code sh} command that runs on a service host: its server, or what saves or loads it.
@@ -30,6 +32,7 @@ final class HostCommand implements Server {
   /** The least exit value of a process that a signal has ended. */
   private static final int SIGNALLED = 128;
 
+  private static final int SIGINT = 2;
   private static final int SIGTERM = 15;
   private static final int SIGNAL_MAX = 64;
 
@@ -131,9 +134,9 @@ final class HostCommand implements Server {
    * Sends SIGTERM to all processes of this server, as systemd does, and waits for their end. Throws
    * if they outlast the timeout, or fail. Call within {@link #withRunningClock}.
    *
-   * @param mayFail true if the user has said that the server's exit code means nothing
+   * @param shutDown the command of {@code --shut-down}, which has run; null for none
    */
-  void terminate(Duration timeout, boolean mayFail) {
+  void terminate(Duration timeout, @Nullable String shutDown) {
     List<RunningProcess> own =
         inits().stream()
             .flatMap(each -> ProcessHandle.of(each.pid()).stream())
@@ -148,17 +151,23 @@ final class HostCommand implements Server {
           "the server has not ended within %s s of SIGTERM (its last output: %s); raise %s, or give --shut-down a command that ends it"
               .formatted(timeout.toSeconds(), lastWords(), StartOptions.TIMEOUT_OPTION));
     }
-    int code = process.exitValue();
+    requireOrderlyEnd(process.exitValue(), shutDown, this::lastWords);
+  }
+
+  /** Throws if the exit code of a server that was told to end shows a crash or a failed save. */
+  static void requireOrderlyEnd(int code, @Nullable String shutDown, Supplier<String> lastWords) {
     if (code > SIGNALLED && code <= SIGNALLED + SIGNAL_MAX) {
-      if (code != SIGNALLED + SIGTERM) {
+      // The command may send SIGINT, which a JVM or a shell reports even after an orderly end.
+      boolean isInterrupted = shutDown != null && code == SIGNALLED + SIGINT;
+      if (code != SIGNALLED + SIGTERM && !isInterrupted) {
         throw new OperationFailure(
             "the server has crashed as it ended, with signal %s: %s"
-                .formatted(code - SIGNALLED, lastWords()));
+                .formatted(code - SIGNALLED, lastWords.get()));
       }
-    } else if (code != 0 && !mayFail) {
+    } else if (code != 0 && !"true".equals(shutDown)) {
       throw new OperationFailure(
           "the server has exited with %s, so its save has failed (its last output: %s); if that is its normal exit code, start the fabric with --shut-down true"
-              .formatted(code, lastWords()));
+              .formatted(code, lastWords.get()));
     }
   }
 

@@ -170,17 +170,20 @@ final class UserServer {
     run("--flush", own.flush());
     requireAllInFolder();
     run("--shut-down", own.shutDown());
-    ending.terminate(options.start().timeout(), "true".equals(own.shutDown()));
+    ending.terminate(options.start().timeout(), own.shutDown());
   }
 
   /** A restart packs the files, and unpacks them again. */
   void requireRoomForRestart() {
-    String kib =
-        new Shell(live.runDirectory())
-            .attempt("", "du", "-sk", folder.path().toString())
-            .output()
-            .replaceFirst("(?sm).*^(\\d+)\t.*", "$1");
-    if (folder.path().toFile().getUsableSpace() < 2 * 1024 * Long.parseLong(kib)) {
+    String usage =
+        new Shell(live.runDirectory()).attempt("", "du", "-sk", folder.path().toString()).output();
+    requireRoomForTwoCopies(usage, folder.path().toFile().getUsableSpace());
+  }
+
+  /** {@code usage} is the output of {@code du -sk}, which may warn of files that have vanished. */
+  static void requireRoomForTwoCopies(String usage, long freeBytes) {
+    String kib = usage.replaceFirst("(?sm).*^(\\d+)\t.*", "$1");
+    if (freeBytes < 2 * 1024 * Long.parseLong(kib)) {
       throw new OperationFailure("the disk has no room for two more copies of the files");
     }
   }
