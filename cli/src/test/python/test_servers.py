@@ -68,6 +68,10 @@ class Care(unittest.TestCase):
         up(server=f"{copy} --appendonly yes")
         redis = Client()
         self.assertEqual((redis("INCR", "stock"), redis("CONFIG", "SET", "requirepass", "new")), ("76", "OK"))
+        with self.assertRaisesRegex(AssertionError, "run CONFIG REWRITE first"):
+            fabric.live("restart")
+        redis = Client()
+        self.assertEqual(redis("AUTH", "new"), "OK")
         self.assertEqual(redis("CONFIG", "REWRITE"), "OK")
         fabric.live("restart")
         redis = Client()
