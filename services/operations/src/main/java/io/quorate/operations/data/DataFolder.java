@@ -218,8 +218,14 @@ public record DataFolder(Path path) {
     return Stream.of("", System.getProperty("quorate.home", ""))
         .map(folder -> new ServerCommand(command, Path.of(folder), System.getenv()))
         .flatMap(each -> Recipe.allOf(each).stream())
-        .flatMap(each -> each.program().stream())
+        .flatMap(each -> each.program().or(() -> shippedName(each.script().file())).stream())
         .toList();
+  }
+
+  private static Optional<String> shippedName(Path script) {
+    Path folder = script.toAbsolutePath().resolveSibling(".").normalize();
+    return Optional.of(String.valueOf(folder.getFileName()))
+        .filter(name -> folder.endsWith("examples/servers/" + name));
   }
 
   /**

@@ -1,11 +1,11 @@
 package io.quorate.operations.service;
 
-import io.quorate.base.file.BadFile;
 import io.quorate.hosts.LogStatus;
 import io.quorate.hosts.supervision.RestartStatus;
 import io.quorate.operations.OperationFailure;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
+import io.quorate.operations.machine.SilentMachine;
 import io.quorate.operations.plan.LogLimit;
 import io.quorate.operations.plan.LogLimit.Need;
 import io.quorate.operations.plan.RestartTimer;
@@ -21,7 +21,6 @@ import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -120,7 +119,7 @@ public final class AutomaticRestart {
       try {
         service.get().ifPresent(this::round);
         lastFailure = "";
-      } catch (TopologyException | UncheckedIOException | BadFile e) {
+      } catch (RuntimeException e) { // Nothing else bounds the log, so this thread must go on.
         if (!lastFailure.equals(e.getMessage())) {
           logger.accept("cannot watch the size of the log: " + e.getMessage());
         }
@@ -175,7 +174,7 @@ public final class AutomaticRestart {
       logger.accept(
           String.format(
               Locale.ROOT, "the servers have restarted from their files in %.1f s", seconds));
-    } catch (TopologyException | UncheckedIOException | BadFile e) {
+    } catch (RuntimeException e) {
       Duration pause = timer.failed(System.nanoTime());
       logger.accept(
           "warning: the log keeps growing, and the next restart is tried in %s min or later: %s"
@@ -185,7 +184,7 @@ public final class AutomaticRestart {
 
   private void restart(RunningService service, Need need) {
     if (service.switches() instanceof JoinedFabric joined
-        && !LogLimit.areAlike(checksums(joined), joined.machines().all().size(), need)) {
+        && !LogLimit.areAlike(checksums(joined, need), joined.machines().all().size(), need)) {
       throw new OperationFailure(
           "the servers' programs or settings differ between the machines; `quorate live status` lists each machine's changes");
     }
@@ -206,7 +205,7 @@ public final class AutomaticRestart {
     }
   }
 
-  private static List<Long> checksums(JoinedFabric joined) {
+  private static List<Long> checksums(JoinedFabric joined, Need need) {
     List<Long> checksums = new ArrayList<>();
     for (String machine : joined.machines().names()) {
       try {
@@ -216,8 +215,12 @@ public final class AutomaticRestart {
                     machine, new MachineRequest.Versions(), MachineRequest.Versions.Answer.class)
                 .answer()
                 .checksum());
-      } catch (TopologyException silent) {
-        // The machine is down, or runs an earlier release. A majority is enough.
+      } catch (SilentMachine _) {
+        // A majority is enough.
+      } catch (TopologyException refused) {
+        if (need != Need.DISK_FULL) {
+          throw new OperationFailure(machine + " must be upgraded first", refused);
+        }
       }
     }
     return checksums;
