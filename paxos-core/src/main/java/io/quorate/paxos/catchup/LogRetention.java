@@ -74,8 +74,8 @@ public final class LogRetention {
   /** The slot from which the delivered values take at most this many bytes. */
   private long oldestWithin(long bytes) {
     long room = bytes;
-    for (long slot = learner.nextSlot(); ; slot--) {
-      Value value = learner.chosen(slot - 1);
+    for (long slot = learner.nextSlot(); ; slot = learner.slotBefore(slot)) {
+      Value value = learner.chosen(learner.slotBefore(slot));
       if (value == null || SLOT_BYTES + value.length() > room) {
         return slot;
       }

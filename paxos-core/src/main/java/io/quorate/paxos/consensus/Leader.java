@@ -121,8 +121,13 @@ public final class Leader {
     return rangeEnd;
   }
 
+  /** One more than the slot of the last proposal. */
+  long proposedBelow() {
+    return nextSlot == rangeEnd && rangeEnd > 0 ? rangeSlot + 1 : nextSlot;
+  }
+
   /** True if the slot has no proposal of its own, because a range in an earlier slot fills it. */
-  boolean isInsideRange(long slot) {
+  public boolean isInsideRange(long slot) {
     return slot > rangeSlot && slot < rangeEnd;
   }
 

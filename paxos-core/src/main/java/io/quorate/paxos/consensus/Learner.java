@@ -109,6 +109,11 @@ public final class Learner {
     return value == null && beforeRange != null ? beforeRange.chosen(slot) : value;
   }
 
+  /** The slot of the value that fills the slot before this one. */
+  public long slotBefore(long slot) {
+    return beforeRange != null && isInsideRange(slot - 1) ? beforeRange.rangeSlot() : slot - 1;
+  }
+
   /** True if the slot has no value of its own, because a recently delivered range fills it. */
   public boolean isInsideRange(long slot) {
     return beforeRange != null && slot > beforeRange.rangeSlot() && slot < beforeRange.rangeEnd();

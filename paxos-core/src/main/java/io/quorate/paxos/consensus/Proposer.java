@@ -131,7 +131,7 @@ public final class Proposer {
     if (leader.heartbeatDue()) {
       leadership.heartbeats().send(leader, out);
     }
-    leader.retransmission().tick(leader.nextSlot(), slot -> repeat(leader, slot, out));
+    leader.retransmission().tick(leader.proposedBelow(), slot -> repeat(leader, slot, out));
   }
 
   /** Takes the pre-vote of the member with this index, which may be waiting for a lost message. */

@@ -105,7 +105,7 @@ final class RequestQueue {
     pendingRequests.clear();
     for (long slot = fromSlot; slot < leader.nextSlot(); slot++) {
       Value value = acceptor.votedValue(slot);
-      if (value != null) {
+      if (value != null && !leader.isInsideRange(slot)) {
         pendingRequests.addParts(value);
       }
     }

@@ -167,7 +167,9 @@ public final class StoreCheck {
                 join.nonce(),
                 Ballot.ofPacked(heard.ballot()),
                 Recovered.TO_JOIN,
-                last == null ? List.of() : List.of(new Vote(next - 1, Records.NO_PROMISE, last)),
+                last == null
+                    ? List.of()
+                    : List.of(new Vote(learner.slotBefore(next), Records.NO_PROMISE, last)),
                 true,
                 heard.votedBelow(),
                 verdict,
@@ -175,7 +177,7 @@ public final class StoreCheck {
   }
 
   private @Nullable Value chosenBefore(long slot) {
-    return slot == 0 ? null : learner.chosen(slot - 1);
+    return slot == 0 ? null : learner.chosen(learner.slotBefore(slot));
   }
 
   private void confirmLeadership(int index, Join join, Leader leader, EffectSink out) {
