@@ -56,7 +56,7 @@ public enum NamedScope {
           .with(Feature.STATE_MACHINE)
           .after(
               Opening.of("S3 has missed two writes").isolate(3).request(1).timeout(1).request(1))),
-  REMOVAL(scope(1, 2).only(TIMEOUT, 1).withWindow(1).withChanges(List.of(List.of(2, 3)))),
+  REMOVAL(scope(1, 1).only(TIMEOUT, 1).withWindow(1).withChanges(List.of(List.of(2, 3)))),
   CHANGE_AND_ELECTION(
       scope(0, 1)
           .only(TIMEOUT, 2)
@@ -68,13 +68,18 @@ public enum NamedScope {
           .only(TIMEOUT, 2)
           .withWindow(2)
           .after(suspicion())
-          .withChanges(List.of(List.of(2, 3)))),
+          .withChanges(List.of(List.of(1, 2)))),
   REPLACEMENT(
-      scope(1, 2)
+      scope(1, 1)
+          .only(VALUE, 1)
           .only(TIMEOUT, 1)
           .withWindow(1)
           .after(
-              Opening.of("S4 is to replace S3, and has caught up").change(1).timeout(1).timeout(4))
+              Opening.of("S4 is to replace S3, and has caught up while S2 was cut off")
+                  .isolate(2)
+                  .change(1)
+                  .timeout(1)
+                  .timeout(4))
           .withChanges(List.of(List.of(1, 2, 4)))),
   LOST_DISKS(scope(1, 1).with(LOST_DISK, 1).after(suspicion())),
   ROLLBACKS(scope(1, 1).only(TIMEOUT, 3).with(LOSS, 1).with(ROLLBACK, 1)),

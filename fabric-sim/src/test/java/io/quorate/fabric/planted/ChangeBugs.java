@@ -40,8 +40,9 @@ final class ChangeBugs {
                   "Value.noop(configurations.newest().fromSlot() - slot + 1)"),
           named(
                   "proposal-inside-a-range",
-                  "A new leader takes a range that it has found for a no-op in one slot.")
-              .in("paxos/consensus/Proposer", "next += value.slots();", "next++;"),
+                  "A leader takes its own range for one slot, and goes on to propose inside it.")
+              .in("paxos/consensus/Leader", "nextSlot += value.slots();", "nextSlot++;")
+              .in("paxos/consensus/Proposer", "leader.proposesRange(slot, value);", ""),
           named(
                   "votes-of-strangers-counted",
                   "A learner counts the votes of members that are no acceptors in the slot.")

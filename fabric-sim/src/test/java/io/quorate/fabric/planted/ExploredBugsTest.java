@@ -44,6 +44,13 @@ final class ExploredBugsTest {
                   "case REPEATED -> Outcome.REPEATED;",
                   "case REPEATED -> Outcome.EXECUTED;"),
           PlantedBug.named(
+                  "range-outvoted-by-itself",
+                  "A new leader takes a range's own vote for a later one, and drops the range.")
+              .in(
+                  "paxos/consensus/HighestVotes",
+                  "vote.ballot().compareTo(range.ballot()) > 0",
+                  "vote.ballot().compareTo(range.ballot()) >= 0"),
+          PlantedBug.named(
                   "first-ballot-used-again",
                   "The first leader leads again with a copy of its disk from before its first start.")
               .in(
