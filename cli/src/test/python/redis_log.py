@@ -148,7 +148,8 @@ def measure(sets: int, keys: int, disk_megabytes: int, *options: str, least_rest
     with Load("127.0.0.1", keys) as load:
         is_over = False
         while not is_over:
-            until(lambda before=load.acknowledged(): load.acknowledged() > before, pause=0.5)
+            acknowledged = load.acknowledged()
+            until(lambda before=acknowledged: load.acknowledged() > before, pause=0.5)
             peaks[-1] = max(peaks[-1], mebibytes(FOLDER))
             is_over = load.acknowledged() >= sets and len(peaks) > least_restarts
             assert len(peaks) > least_restarts or load.acknowledged() < 10 * sets, live("status")

@@ -115,7 +115,7 @@ final class ScopeOptions {
       names = "--window",
       paramLabel = "N",
       description =
-          "Slots that a member holds in memory. A change takes effect one window later. Default: 4096.")
+          "Slots that a member holds in memory. A change governs the slots from one window after its own. Default: 4096.")
   private @Nullable Integer window;
 
   @Option(

@@ -3,11 +3,13 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** {@code live up}, {@code live join} and {@code live run} choose a server's mode in one place. */
+@Tag("real")
 final class LiveBuildOptionsTest {
   @ParameterizedTest
   @CsvSource({

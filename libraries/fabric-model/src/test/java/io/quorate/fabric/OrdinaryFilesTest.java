@@ -125,7 +125,7 @@ class OrdinaryFilesTest {
         "members | mem\u200bbers | 15:1: U+200B ZERO WIDTH SPACE",
         "- between | – between | 9:1: U+2013 EN DASH",
         "'  members' | '\tmembers' | a tab",
-        "fabric: small | ```yaml | found character '`'",
+        "fabric: small | ```yaml | a Markdown code fence",
         "'members: ' | 'members = ' | 15:3: found",
         "latency: 80us | latency:80us | not YAML",
       })

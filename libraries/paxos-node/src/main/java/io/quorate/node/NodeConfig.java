@@ -58,7 +58,7 @@ public final class NodeConfig {
    *   <dd>How often members compare their states; {@code 0s} for never. Default: 600s.
    *   <dt>{@code format}
    *   <dd>The highest format that this node uses, which keeps the way back open in an upgrade.
-   *       Default: 3.
+   *       Default: 4.
    * </dl>
    */
   private static final List<String> OWN_KEYS =

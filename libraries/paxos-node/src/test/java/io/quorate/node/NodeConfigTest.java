@@ -108,7 +108,7 @@ final class NodeConfigTest {
         "peers: [{id: 70000}] | 65535",
         "queue-bytes: lots | lots",
         "limits: {message: 1MiB} | 3 MiB",
-        "format: 4 | 1 to 3"
+        "format: 5 | 1 to 4"
       })
   void aMistakeHasItsLine(String line, String hint) {
     assertThatThrownBy(() -> read(BASE + line))

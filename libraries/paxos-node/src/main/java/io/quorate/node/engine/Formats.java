@@ -4,7 +4,7 @@ package io.quorate.node.engine;
  * The format numbers of frames and stored data. A group uses a format only after all its members
  * support it. Format 1 keeps to version 1 of the Paxos messages; format 2 adds long commands;
  * format 3 adds further kinds of commands and frames, and logged time; format 4 adds ranges of
- * no-ops, and compares states by their digests.
+ * no-ops.
  */
 public final class Formats {
 
