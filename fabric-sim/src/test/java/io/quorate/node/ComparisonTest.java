@@ -41,7 +41,7 @@ final class ComparisonTest {
   }
 
   /** A map whose snapshots depend on its capacity. A line "key=value" puts, and "key" removes. */
-  private abstract static class Hashed {
+  abstract static class Hashed {
     final Map<String, String> map = new HashMap<>();
 
     public byte[] apply(byte[] lines) {

@@ -97,9 +97,10 @@ final class PreloadedConfinementTest {
         """
         cd /; echo 75 >quorate-draft; mkdir quorate-made; mv quorate-draft quorate-made/dump
         echo >%s/new; cat /quorate-made/dump; ls | grep -x -e usr -e 'quorate-.*'
-        """;
+        """
+            .formatted(machine);
 
-    assertThat(run(command.formatted(machine), true, Revision.NEWEST))
+    assertThat(run(command, true, Revision.NEWEST))
         .contains("refused a write to " + machine + "/new")
         .endsWith("75\nquorate-made\nusr\n");
     assertThat(Path.of("/quorate-made")).doesNotExist();

@@ -139,7 +139,7 @@ final class Choice {
         () -> "proposes what nobody asked for: " + accept);
     Slot slot = slot(accept.slot());
     Violation.unless(
-        !slot.isInsideRange || accept.ballot().compareTo(slot.chosenIn) < 0,
+        !slot.isInsideRange || accept.ballot().compareTo(requireNonNull(slot.chosenIn)) < 0,
         node,
         () -> accept + ", inside a chosen range");
     Value before = slot.proposed.put(accept.ballot(), accept.value());

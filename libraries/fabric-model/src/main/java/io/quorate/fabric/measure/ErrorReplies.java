@@ -3,6 +3,7 @@ package io.quorate.fabric.measure;
 import io.quorate.check.history.Call;
 import io.quorate.fabric.script.ScriptLine;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -63,7 +64,7 @@ final class ErrorReplies {
   /** The flags of a DNS reply whose code, in the last four bits, is not NOERROR or NXDOMAIN. */
   private static final String DNS_ERROR =
       IntStream.range(0, 16)
-          .mapToObj(high -> "\\x%1$x0\\x%1$x3".formatted(high))
+          .mapToObj(high -> String.format(Locale.ROOT, "\\x%1$x0\\x%1$x3", high))
           .collect(Collectors.joining("", "[\\x80-\\xff][^", "]"));
 
   private static final List<Form> BINARY =
