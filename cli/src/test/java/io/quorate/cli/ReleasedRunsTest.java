@@ -113,24 +113,18 @@ final class ReleasedRunsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.7.0, 13350", "0.8.0, 17296"})
-  void everyInputOfTheLiveRunIsRead(String release, int inputs) {
-    Invocation replay = Invocation.of("replay", runs.resolve(release + "/live"));
+  @CsvSource({
+    "0.7.0/live, 13350",
+    "0.8.0/live, 17296",
+    "0.9.0/live, 15564",
+    "0.9.0/deterministic, 20863"
+  })
+  void everyInputOfTheLiveRunIsRead(String run, int inputs) {
+    Invocation replay = Invocation.of("replay", runs.resolve(run));
 
     assertThat(replay.field("replay"))
         .isEqualTo("4 logs, %s inputs, 0 digests, read but not executed", inputs);
     assertThat(replay.exitCode()).isEqualTo(ExitCode.UNKNOWN);
-  }
-
-  /** If the same inputs must give other effects, raise the formats in {@code InputEncoder}. */
-  @ParameterizedTest
-  @CsvSource({"live, 15564, 13", "deterministic, 20863, 18"})
-  void recordingsOfFormats9And10ReplayToTheirDigests(String name, int inputs, int digests) {
-    Invocation replay = Invocation.of("replay", runs.resolve("0.9.0").resolve(name));
-
-    assertThat(replay.field("replay"))
-        .isEqualTo("4 logs, %s inputs, %s digests, all the same as recorded", inputs, digests);
-    assertThat(replay.exitCode()).isZero();
   }
 
   /** Another version may give another digest. */

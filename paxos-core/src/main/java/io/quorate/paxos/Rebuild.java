@@ -1,11 +1,11 @@
 package io.quorate.paxos;
 
 import io.quorate.paxos.consensus.Acceptor;
-import io.quorate.paxos.consensus.HighestVotes;
 import io.quorate.paxos.consensus.Learner;
 import io.quorate.paxos.consensus.Member;
 import io.quorate.paxos.machine.SnapshotBytes;
 import io.quorate.paxos.membership.SharedRules;
+import io.quorate.paxos.message.HighestVotes;
 import io.quorate.paxos.message.Message.Vote;
 import io.quorate.paxos.state.Epochs;
 import io.quorate.paxos.state.MemberIndex;

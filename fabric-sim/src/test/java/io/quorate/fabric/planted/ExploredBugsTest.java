@@ -47,7 +47,7 @@ final class ExploredBugsTest {
                   "range-outvoted-by-itself",
                   "A new leader takes a range's own vote for a later one, and drops the range.")
               .in(
-                  "paxos/consensus/HighestVotes",
+                  "paxos/message/HighestVotes",
                   "vote.ballot().compareTo(range.ballot()) > 0",
                   "vote.ballot().compareTo(range.ballot()) >= 0"),
           PlantedBug.named(

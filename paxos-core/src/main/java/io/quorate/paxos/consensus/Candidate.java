@@ -3,6 +3,7 @@ package io.quorate.paxos.consensus;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Configurations.Epoch;
 import io.quorate.paxos.Value;
+import io.quorate.paxos.message.HighestVotes;
 import io.quorate.paxos.message.Message.Prepare;
 import io.quorate.paxos.message.Message.Promise;
 import io.quorate.paxos.message.Message.Vote;

@@ -10,7 +10,7 @@
  * <p>A membership change takes effect one window of slots after it is decided. The window is the
  * number of slots that a replica holds in memory. So a replica knows the acceptors of every slot
  * that it handles. Old and new quorums need not intersect. The leader fills what its clients have
- * not used of that window with one range of no-ops ({@code consensus.HighestVotes}).
+ * not used of that window with one range of no-ops ({@code message.HighestVotes}).
  *
  * <p>Internal: may change in any version.
  */

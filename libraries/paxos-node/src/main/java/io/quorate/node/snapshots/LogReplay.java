@@ -3,7 +3,7 @@ package io.quorate.node.snapshots;
 import io.quorate.node.commands.ReplicatedState;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
-import io.quorate.paxos.consensus.HighestVotes;
+import io.quorate.paxos.message.HighestVotes;
 import io.quorate.paxos.message.Message.Vote;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.store.StoreRecord;

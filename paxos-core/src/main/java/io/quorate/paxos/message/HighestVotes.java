@@ -1,10 +1,12 @@
-package io.quorate.paxos.consensus;
+package io.quorate.paxos.message;
 
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message.Vote;
+import java.util.Comparator;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /**
  * The vote of the highest ballot in each slot, and what a new leader may propose because of it.
@@ -27,7 +29,7 @@ public final class HighestVotes {
   private final NavigableMap<Long, Vote> bySlot = new TreeMap<>();
 
   public void add(Vote vote) {
-    bySlot.merge(vote.slot(), vote, Candidate::higher);
+    bySlot.merge(vote.slot(), vote, BinaryOperator.maxBy(Comparator.comparing(Vote::ballot)));
   }
 
   /** Adds a value that is known to be chosen, which no vote replaces. */
