@@ -77,7 +77,7 @@ final class AcceptorBugs {
                   "lowest-vote-wins-at-take-over",
                   "Of several votes for a slot a new leader proposes that of the lowest ballot.")
               .in(
-                  "paxos/consensus/Candidate",
+                  "paxos/message/HighestVotes",
                   "other.ballot().compareTo(one.ballot()) > 0 ? other : one",
                   "other.ballot().compareTo(one.ballot()) < 0 ? other : one"),
           named(
@@ -85,7 +85,7 @@ final class AcceptorBugs {
                   "Of several votes for a slot a new leader proposes the one that it was told"
                       + " first.")
               .in(
-                  "paxos/consensus/Candidate",
+                  "paxos/message/HighestVotes",
                   "other.ballot().compareTo(one.ballot()) > 0 ? other : one",
                   "one"),
           named(

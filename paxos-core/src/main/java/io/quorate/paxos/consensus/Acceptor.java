@@ -151,7 +151,9 @@ public final class Acceptor {
    * @param fromSlot the first slot that the candidate has not delivered
    */
   boolean outruns(long fromSlot) {
-    return votes.heldFrom() > fromSlot || votes.end() > fromSlot + windowSlots;
+    Value last = votes.value(votes.end() - 1);
+    long filledEnd = last == null ? votes.end() : votes.end() - 1 + last.slots();
+    return votes.heldFrom() > fromSlot || filledEnd > fromSlot + windowSlots;
   }
 
   /**

@@ -118,11 +118,6 @@ public final class Candidate {
     return true;
   }
 
-  /** Of two votes for a slot, the one of the higher ballot. */
-  public static Vote higher(Vote one, Vote other) {
-    return other.ballot().compareTo(one.ballot()) > 0 ? other : one;
-  }
-
   /**
    * Discards the promise of a member's earlier incarnation, so that it is asked again. Its reported
    * votes remain valid.

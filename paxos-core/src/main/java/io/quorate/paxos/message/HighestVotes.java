@@ -3,10 +3,8 @@ package io.quorate.paxos.message;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message.Vote;
-import java.util.Comparator;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 
 /**
  * The vote of the highest ballot in each slot, and what a new leader may propose because of it.
@@ -29,7 +27,12 @@ public final class HighestVotes {
   private final NavigableMap<Long, Vote> bySlot = new TreeMap<>();
 
   public void add(Vote vote) {
-    bySlot.merge(vote.slot(), vote, BinaryOperator.maxBy(Comparator.comparing(Vote::ballot)));
+    bySlot.merge(vote.slot(), vote, HighestVotes::higher);
+  }
+
+  /** Of two votes for a slot, the one of the higher ballot. */
+  public static Vote higher(Vote one, Vote other) {
+    return other.ballot().compareTo(one.ballot()) > 0 ? other : one;
   }
 
   /** Adds a value that is known to be chosen, which no vote replaces. */

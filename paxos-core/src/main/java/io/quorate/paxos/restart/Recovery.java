@@ -6,9 +6,9 @@ import io.quorate.paxos.Effect;
 import io.quorate.paxos.Incarnations;
 import io.quorate.paxos.Quorums;
 import io.quorate.paxos.catchup.CatchUp;
-import io.quorate.paxos.consensus.Candidate;
 import io.quorate.paxos.consensus.Learner;
 import io.quorate.paxos.consensus.Member;
+import io.quorate.paxos.message.HighestVotes;
 import io.quorate.paxos.message.Message.Recover;
 import io.quorate.paxos.message.Message.Recovered;
 import io.quorate.paxos.message.Message.Vote;
@@ -323,7 +323,7 @@ final class Recovery {
         promised = answer.promised().compareTo(promised) > 0 ? answer.promised() : promised;
         for (Vote vote : answer.votes()) {
           if (vote.slot() >= heldFrom) {
-            votes.merge(vote.slot(), vote, Candidate::higher);
+            votes.merge(vote.slot(), vote, HighestVotes::higher);
           }
         }
       }

@@ -64,6 +64,14 @@ final class AcceptorTest {
   }
 
   @Test
+  void aCandidateIsOutrunByARangeThatEndsBeyondItsWindow() {
+    acceptor.vote(LOW, 5, Value.noop(4));
+
+    assertThat(acceptor.outruns(0)).isTrue();
+    assertThat(acceptor.outruns(1)).isFalse();
+  }
+
+  @Test
   void aCandidateIsOutrunWhereVotesAreForgotten() {
     acceptor.vote(LOW, 10, A);
     acceptor.forgetBelow(5);
