@@ -31,26 +31,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * What one member does about a change of the members. Nodes 1 to 3 begin, and the window has four
  * slots. So a change that is chosen in slot 0 governs the slots from 5 on. {@link RangesTest} has
- * the rules of ranges; here each slot gets its own no-op.
+ * the rules of the range that fills the slots in between.
  */
 final class ChangeRulesTest {
 
   private static final Value TO_2_4_5 = change(1, 2, 4, 5);
   private static final Ballot OF_2 = new Ballot(1, 2);
 
-  private static Solo node(int self) {
-    return new Solo(Setup.of(5).beginners(3).windowSlots(4).machine(true).ranges(false), self);
+  private boolean usesRanges = true;
+
+  private Solo node(int self) {
+    Setup setup = Setup.of(5).beginners(3).windowSlots(4).machine(true);
+    return new Solo(setup.ranges(usesRanges), self);
   }
 
   /** Node 2, which has found the change in slot 0 when it was elected. */
-  private static Solo leaderWithChangeUnderWay() {
+  private Solo leaderWithChangeUnderWay() {
     Solo leader = node(2);
     leader.isElected(new Vote(0, FIRST_BALLOT, TO_2_4_5));
     return leader;
   }
 
   /** The same once the change is chosen; the leader has asked the new acceptors to promise. */
-  private static Solo leaderInTransition() {
+  private Solo leaderInTransition() {
     Solo leader = leaderWithChangeUnderWay();
     assertThat(leader.hears(3, new Learn(OF_2, 0))).hasAtLeastOneElementOfType(Prepare.class);
     return leader;
@@ -93,8 +96,10 @@ final class ChangeRulesTest {
   }
 
   /** A found value may be chosen already, and a client may have seen it. */
-  @Test
-  void noReadIsTakenWhileFoundVotesWaitForTheWindow() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void noReadIsTakenWhileFoundVotesWaitForTheWindow(boolean ranges) {
+    usesRanges = ranges;
     Solo leader = leaderInTransition();
     leader.hears(4, promise(vote(5, put(101))));
     for (long slot = 1; slot < 4; slot++) {
@@ -103,7 +108,7 @@ final class ChangeRulesTest {
     leader.hears(3, new Ack(OF_2, 1, 0));
     leader.hears(4, new Ack(OF_2, 4, 0));
     leader.waits(5);
-    assertThat(leader.proposals()).containsKey(4L).doesNotContainKey(5L);
+    assertThat(leader.proposals()).containsKey(ranges ? 1L : 4L).doesNotContainKey(5L);
 
     assertThat(leader.isAskedToRead(1)).containsExactly(new Refusal(8, 1, Reason.BUSY, 2));
   }
@@ -140,7 +145,8 @@ final class ChangeRulesTest {
   }
 
   @Test
-  void theGapBeforeTheChangeIsFilledWithWhatIsKnownToBeChosen() {
+  void withoutRangesTheGapBeforeTheChangeIsFilledWithWhatIsKnownToBeChosen() {
+    usesRanges = false;
     Solo leader = leaderWithChangeUnderWay();
     leader.hears(3, new Chosen(2, put(1)));
 
@@ -150,7 +156,20 @@ final class ChangeRulesTest {
   }
 
   @Test
-  void noRequestGetsTheOldMembersLastSlotUntilTheNewOnesHaveCaughtUp() {
+  void noRangeEndsTheOldMembersSlotsUntilTheNewOnesHaveCaughtUp() {
+    Solo leader = leaderInTransition();
+    leader.hears(4, promise());
+
+    leader.leads(10, 3);
+    assertThat(leader.proposals()).containsOnlyKeys(0L);
+
+    leader.leads(10, 3, 4);
+    assertThat(leader.proposals()).containsEntry(1L, Value.noop(4));
+  }
+
+  @Test
+  void withoutRangesNoRequestGetsTheOldMembersLastSlotUntilTheNewOnesHaveCaughtUp() {
+    usesRanges = false;
     Solo leader = leaderInTransition();
     leader.isAskedToOrder(put(1));
     leader.hears(4, new Ack(OF_2, 3, 0));

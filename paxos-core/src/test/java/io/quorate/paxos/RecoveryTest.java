@@ -284,10 +284,12 @@ final class RecoveryTest {
    * of nothing chosen. If nobody needed them any more, S1 could choose a value with S4, forget it,
    * and be told by S2 and S3 all that they know: they do not know that others vote now.
    */
-  @Test
-  void noSlotOfTheNextConfigurationIsOpenBeforeEnoughFormerMembersKnowOfTheChange() {
+  @ParameterizedTest
+  @CsvSource({"true, 1", "false, 4"})
+  void noSlotOfTheNextConfigurationIsOpenBeforeEnoughFormerMembersKnowOfTheChange(
+      boolean ranges, long lastProposal) {
     Setup setup = Setup.of(5).beginners(3).windowSlots(4).durability(Durability.VOLATILE);
-    Cluster c = new Cluster(setup.ranges(false));
+    Cluster c = new Cluster(setup.ranges(ranges));
     c.stabilize();
     List<Integer> next = List.of(1, 4, 5);
     c.change(1, 1, new Configuration(1, next, next, Quorums.majority(3)));
@@ -306,7 +308,7 @@ final class RecoveryTest {
       c.tick(5);
     }
     assertThat(c.replica(1).configuration().version()).isZero();
-    assertThat(c.replica(4).nextSlot()).isEqualTo(4);
+    assertThat(c.replica(4).nextSlot()).isEqualTo(lastProposal);
     c.inFlight().clear();
     c.isolate(2);
     c.isolate(3);
