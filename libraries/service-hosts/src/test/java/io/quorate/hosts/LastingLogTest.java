@@ -153,10 +153,21 @@ final class LastingLogTest {
   @Test
   void anImageFromBeforeAGapInTheLogIsNeverLoaded() {
     beginSlowCopy();
+    rack.node("S3").damagesNextCheckedImage = true;
+
+    assertNothingIsLost();
+    assertThat(rack.events(Kind.NEEDS_HELP)).contains("h3 cannot be loaded: it is damaged");
+    assertThat(rack.failedProofs()).isEmpty();
+  }
+
+  /** The log is trimmed behind the images that a member keeps. */
+  @Test
+  void anImageThatArrivesDamagedIsNotKept() {
+    beginSlowCopy();
     rack.node("S3").damage("copying");
 
     assertNothingIsLost();
-    assertThat(rack.failedProofs()).isEmpty();
+    assertThat(rack.events(Kind.NEEDS_HELP)).doesNotContain("h3 cannot be loaded: it is damaged");
   }
 
   @Test

@@ -342,6 +342,7 @@ final class Rack {
     private int busySteps;
     private long timerNs = Long.MAX_VALUE;
     ServiceHosts hosts;
+    boolean damagesNextCheckedImage;
     boolean isOff;
     boolean isDiskFull;
 
@@ -634,6 +635,16 @@ final class Rack {
     @Override
     public String outputOf(Host host) {
       return host.name() + ".log";
+    }
+
+    @Override
+    public void checkImage(String file, Consumer<String> done) {
+      boolean isDamaged = text(files.read(file, 0, Integer.MAX_VALUE)).startsWith(DAMAGE);
+      if (damagesNextCheckedImage) {
+        damagesNextCheckedImage = false;
+        damage(file);
+      }
+      later(() -> done.accept(isDamaged ? "it is damaged" : ""));
     }
 
     @Override

@@ -11,7 +11,7 @@ import io.quorate.hosts.site.Site;
  */
 final class BacklogPace {
 
-  /** So many votes fit any queue. */
+  /** So many requests may go at once. */
   private static final int BURST = 64;
 
   private static final long GAP_NS = Site.MS / 50;
