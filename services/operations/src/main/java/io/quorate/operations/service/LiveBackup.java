@@ -53,7 +53,7 @@ public final class LiveBackup {
    * the host that was copied.
    */
   public HostStatus write(Path out, Consumer<String> logger) {
-    try {
+    try (var _ = new RestartLock(live.runDirectory()).putOff()) {
       Path draft =
           Files.createTempDirectory(out.resolveSibling("."), out.getFileName() + ".partial");
       try {
@@ -83,7 +83,6 @@ public final class LiveBackup {
   }
 
   private HostStatus copyBestHost(Path draft, Consumer<String> logger) throws IOException {
-    new RestartLock(live.runDirectory()).awaitRelease();
     HostComparison comparison = new HostComparison(service, logger);
     comparison.awaitEnoughHosts(Duration.ofDays(1));
     LogPause pause = pause();

@@ -1,7 +1,7 @@
 package io.quorate.operations.service;
 
 import io.quorate.ovs.topology.FileLocks;
-import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.LiveFabric.RunLock;
 import io.quorate.ovs.topology.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,25 +12,42 @@ import java.util.Optional;
 /** Keeps an {@link AutomaticRestart} and this machine's commands from failing each other. */
 public record RestartLock(Path runDirectory) {
 
-  Optional<LiveFabric.RunLock> attempt() {
-    return FileLocks.attempt(runDirectory.toString().replace('/', '_') + "-restart")
+  private static final String RESTART = "-restart";
+  private static final String COMMAND = "-command";
+
+  /** For an automatic restart; empty while a command puts it off. */
+  Optional<RunLock> attempt() {
+    Optional<RunLock> restart = lock(RESTART);
+    Optional<RunLock> command = restart.flatMap(_ -> lock(COMMAND));
+    command.or(() -> restart).ifPresent(RunLock::close);
+    return command.flatMap(_ -> restart);
+  }
+
+  /**
+   * Waits for the end of an automatic restart, and puts off the next until the result is closed.
+   * Commands do not wait for each other.
+   */
+  RunLock putOff() {
+    try (RunLock _ = await()) {
+      return lock(COMMAND).orElse(() -> {});
+    }
+  }
+
+  public RunLock await() {
+    List<RunLock> held = new ArrayList<>();
+    Wait.until(
+        Duration.ofHours(1),
+        "the servers are restarting from their files",
+        () -> lock(RESTART).map(held::add).isPresent());
+    return held.getFirst();
+  }
+
+  private Optional<RunLock> lock(String suffix) {
+    return FileLocks.attempt(runDirectory.toString().replace('/', '_') + suffix)
         .map(held ->
             () -> {
               held.remove();
               held.close();
             });
-  }
-
-  void awaitRelease() {
-    await().close();
-  }
-
-  public LiveFabric.RunLock await() {
-    List<LiveFabric.RunLock> held = new ArrayList<>();
-    Wait.until(
-        Duration.ofHours(1),
-        "the servers are restarting from their files",
-        () -> attempt().map(held::add).isPresent());
-    return held.getFirst();
   }
 }

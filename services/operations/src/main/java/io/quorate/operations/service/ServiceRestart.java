@@ -60,13 +60,14 @@ public record ServiceRestart(RunningService service) {
    */
   public void order(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
     requireDataInFiles();
-    if (order != RestartOrder.AT_NEXT_START) {
-      new RestartLock(service.live().runDirectory()).awaitRelease();
+    RestartLock lock = new RestartLock(service.live().runDirectory());
+    // A stop holds the lock itself.
+    try (var _ = order == RestartOrder.AT_NEXT_START ? null : lock.putOff()) {
+      restarting()
+          .ifPresentOrElse(
+              source -> order(source, order),
+              () -> compareAndOrder(order, acceptsLoss, true, logger));
     }
-    restarting()
-        .ifPresentOrElse(
-            source -> order(source, order),
-            () -> compareAndOrder(order, acceptsLoss, true, logger));
   }
 
   /** A restart that no operator has ordered, and that therefore accepts no loss. */
