@@ -34,6 +34,7 @@ final class CheckClientLogsTest {
     "records, 0, 0, client-1, client-2",
     "events, 1, 2, a/log, b/log",
     "events, 0, 0, worker1, worker2",
+    "events, 0, 0, client-1/history, client-2/history",
     "indexed, 1, 2, a, b"
   })
   void onlyTheJoinedLogsGetAVerdict(String form, String one, String other, String a, String b)
@@ -60,6 +61,18 @@ final class CheckClientLogsTest {
 
     assertThat(Invocation.of("check", temp).out()).contains("2 unknown", "--join");
     assertThat(Invocation.of("check", temp, "--join").exitCode()).isZero();
+  }
+
+  @Test
+  void clientsMayNumberTheirThreadsAlike() throws IOException {
+    Path first = concurrent("client-1", 0, 1, 10);
+    Path second = concurrent("client-2", 0, 1, 12);
+    Path run = concurrent("client-3-run-1", 0, 1, 10);
+    Path otherRun = concurrent("client-3-run-2", 0, 1, 10);
+
+    assertThat(Invocation.of("check", first, second).out()).contains("2 unknown", "--join");
+    assertThat(Invocation.of("check", first, second, "--join").exitCode()).isZero();
+    assertThat(Invocation.of("check", run, otherRun).out()).contains("2 fine");
   }
 
   @Test

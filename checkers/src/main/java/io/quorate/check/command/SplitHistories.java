@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SplitHistories {
   private static final Pattern CLIENT_WORD = Pattern.compile("(?i)(client|worker|thread)(?!s)");
+  private static final Pattern NUMBERED_CLIENT =
+      Pattern.compile(CLIENT_WORD.pattern() + "[-_. ]?[0-9]+");
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
   /**
@@ -58,6 +61,10 @@ public final class SplitHistories {
     /** The same, but only within a directory. */
     Path localPattern() {
       return file.resolveSibling(NUMBER.matcher(name()).replaceAll("0"));
+    }
+
+    List<String> clientInPath() {
+      return NUMBERED_CLIENT.matcher(file.toString()).results().map(MatchResult::group).toList();
     }
 
     String name() {
@@ -115,6 +122,9 @@ public final class SplitHistories {
     if (areDisjoint(group, Log::keys)) {
       return false;
     }
+    if (areNumberedClients(group)) {
+      return true;
+    }
     boolean namesClients = group.stream().noneMatch(each -> each.clients().isEmpty());
     boolean differ = areDisjoint(group, Log::clients);
     boolean areTimed = group.stream().allMatch(Log::isTimed);
@@ -133,6 +143,12 @@ public final class SplitHistories {
   private static boolean areNamedAfterClients(List<Log> group) {
     return group.stream()
         .allMatch(each -> each.clients().size() < 2 && CLIENT_WORD.matcher(each.name()).find());
+  }
+
+  /** As in {@code client-1/history.jsonl}. Each client may number its threads from 0. */
+  private static boolean areNumberedClients(List<Log> group) {
+    return group.stream().allMatch(each -> !each.clientInPath().isEmpty())
+        && areDisjoint(group, each -> Set.of(each.clientInPath()));
   }
 
   private static boolean overlap(List<Log> group) {
