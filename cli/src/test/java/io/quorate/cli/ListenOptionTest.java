@@ -30,6 +30,8 @@ final class ListenOptionTest {
         "REDISCLI_AUTH=unexported; @redis/serve",
         "@redis/serve --requirepass \"$UNSET\"",
         "echo --requirepass secret; @redis/serve",
+        "@nats/serve --pass secret",
+        "@nats/serve --auth=",
         "@memcached/serve --auth ignored",
         "@coap/serve",
         "@dhcp/serve",
@@ -48,6 +50,8 @@ final class ListenOptionTest {
   @ValueSource(
       strings = {
         "@redis/serve --requirepass secret",
+        "@nats/serve --user shop --pass secret",
+        "@nats/serve --auth=secret",
         "REDISCLI_AUTH=secret @redis/serve",
         "@nats/serve --auth secret",
         "cd @redis && ./serve --requirepass \"$SECRET\"",

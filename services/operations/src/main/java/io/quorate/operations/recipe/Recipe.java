@@ -67,10 +67,16 @@ public record Recipe(Script script) {
   }
 
   private boolean isGiven(String means) {
+    if (means.contains("+")) {
+      return Stream.of(means.split("\\+", 0)).allMatch(this::isGiven);
+    }
     if (!means.startsWith("-")) {
       return !script.variables().getOrDefault(means, "").isEmpty();
     }
-    List<String> words = script.arguments();
+    List<String> words =
+        script.arguments().stream()
+            .flatMap(each -> Stream.of(each.split("=", each.startsWith("-") ? 2 : 1)))
+            .toList();
     return IntStream.range(1, words.size())
         .filter(at -> words.get(at - 1).equals(means))
         .mapToObj(words::get)
