@@ -52,6 +52,8 @@ final class ShippedRecipesTest {
           env -C @redis ./serve                      # true
           at=@redis; "$at"/serve                     # true
           PATH=@redis:$PATH serve                    # true
+          . /etc/shop && exec @redis/serve           # true
+          mkdir -p /srv/shop && @redis/serve         # true
           cd @memcached && ./serve                   # false
           @nats/serve                                # false
           @redis/serve --port 1 & exec shop          # false

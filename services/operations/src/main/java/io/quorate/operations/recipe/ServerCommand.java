@@ -28,6 +28,8 @@ public final class ServerCommand {
   /** An option or a number, such as those of {@code nice}. */
   private static final Pattern SETTING = Pattern.compile("-.*|\\d[\\d,-]*");
 
+  private static final Pattern INTERPRETED = Pattern.compile(".*\\.(py|[cm]?[jt]s|rb|java)");
+
   private static final Set<String> SHELLS = Set.of("sh", "bash", "dash");
 
   /** Words before the program of a command. */
@@ -35,6 +37,10 @@ public final class ServerCommand {
       Set.of(
           "if then else do { . source exec command env nice nohup ionice taskset stdbuf prlimit"
               .split(" ", 0));
+
+  /** Programs that prepare a server, and are none. */
+  private static final Set<String> TOOLS =
+      Set.of(". source mkdir chown chmod cp ln rm touch test [ sleep".split(" ", 0));
 
   /** Commands that leave no process behind. */
   private static final Set<String> BUILTINS =
@@ -128,7 +134,7 @@ public final class ServerCommand {
       if (!runBuiltin(words, scope)) {
         runProgram(words, scope, isAlone && i == commands.size() - 1);
         // A wrapper may prepare its server. In the command itself, this may be a second server.
-        isAlone &= scope.local.containsKey("0");
+        isAlone &= scope.local.containsKey("0") || TOOLS.contains(words.getFirst());
       }
     }
   }
@@ -194,14 +200,17 @@ public final class ServerCommand {
   private void runScript(List<String> words, Scope scope, boolean isProgram, boolean isWhole) {
     Optional<Path> found = find(words.getFirst(), scope, isProgram);
     String text = found.map(ServerCommand::textOf).orElse("");
-    if (text.isEmpty() || !(isProgram || text.startsWith("#!"))) {
+    boolean isInterpreted = INTERPRETED.matcher(words.getFirst()).matches();
+    if (text.isEmpty() || !(isProgram || isInterpreted || text.startsWith("#!"))) {
       return;
     }
     Path file = found.orElseThrow();
     List<String> arguments = List.copyOf(words.subList(1, words.size()));
     named.add(file);
     scripts.add(new Script(file, text, arguments, Map.copyOf(scope.exported), isWhole));
-    if (!text.startsWith("#!") || text.lines().findFirst().orElseThrow().contains("sh")) {
+    if (text.startsWith("#!")
+        ? text.lines().findFirst().orElseThrow().contains("sh")
+        : !isInterpreted) {
       Scope inner = new Scope(scope.folder, scope.exported, arguments, scope.depth);
       inner.local.put("0", file.toString());
       read(text, inner, isWhole);

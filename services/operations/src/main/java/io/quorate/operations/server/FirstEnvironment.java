@@ -44,15 +44,16 @@ public record FirstEnvironment(Path runDirectory) {
 
   private static final Pattern PATH_WORD = Pattern.compile("[\\w./-]+");
 
-  /** A variable as a shell script or a Python script names it. */
+  /** A variable as a script in the shell, Python, JavaScript, Ruby or Java names it. */
   private static final Pattern VARIABLE =
-      Pattern.compile("(?:\\$\\{?|(?:getenv\\(|environ\\[|environ\\.get\\()[\"'])([A-Za-z_]\\w*)");
+      Pattern.compile(
+          "(?:\\$\\{?|process\\.env\\.|(?i:env(?:iron)?(?:\\.get|\\.fetch)?)[(\\[][\"'])([A-Za-z_]\\w*)");
 
   /** These differ between two logins, or are set for each server anew. */
   private static final Pattern OF_THE_SHELL =
       Pattern.compile(
           "PATH|HOME|PWD|USER|LOGNAME|SHELL|TERM|TMPDIR|LC_ALL|JAVA_HOME|(SSH|SUDO)_\\w+|"
-              + "(HOST|SERVICE|SERVER)_(?!USER)[A-Z]+");
+              + "HOST_(NAME|ADDRESS)|SERVICE_(ADDRESS|PORT)|SERVER_DIR");
 
   private static final String STAND_IN = "mkdir -p \"$0\" && mount --bind . \"$0\" && exec \"$@\"";
 

@@ -11,6 +11,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a later start is given, but the replay of a log would ignore. */
 final class FirstEnvironmentTest {
@@ -63,6 +65,28 @@ final class FirstEnvironmentTest {
         .containsExactly("SECRET");
     assertThat(first().changedVariables("./serve", Map.of("SECRET", "old"))).isEmpty();
     assertThat(first().changedVariables("./serve", Map.of())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          sh      # app      # serve $SERVER_PASSWORD
+          python3 # app.py   # serve(os.environ["SERVER_PASSWORD"])
+          python3 # app.py   # serve(os.environ.get('SERVER_PASSWORD'))
+          node    # app.mjs  # serve(process.env.SERVER_PASSWORD)
+          ruby    # app.rb   # serve(ENV.fetch("SERVER_PASSWORD"))
+          java    # App.java # serve(System.getenv("SERVER_PASSWORD"));
+          """)
+  void aScriptOfAnInterpreterNamesVariablesToo(String interpreter, String file, String text)
+      throws IOException {
+    Files.writeString(former.resolve(file), text);
+    Map<String, String> now = Map.of("SERVER_PASSWORD", "new", "EDITOR", "vi");
+
+    assertThat(first().changedVariables(interpreter + " " + file, now))
+        .containsExactly("SERVER_PASSWORD");
   }
 
   @Test
