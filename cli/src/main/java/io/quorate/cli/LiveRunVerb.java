@@ -14,6 +14,7 @@ import io.quorate.fabric.scenario.Spared;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machinerun.MachineRun;
 import io.quorate.operations.service.LiveFabrics;
+import io.quorate.operations.service.RestartLock;
 import io.quorate.ovs.run.LiveRun;
 import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.LiveScenario;
@@ -233,6 +234,7 @@ final class LiveRunVerb implements Callable<Integer>, Checkable {
                   building.launch(scenario),
                   hold);
       try (LiveFabric.RunLock _ = live.take();
+          LiveFabric.RunLock _ = new RestartLock(live.runDirectory()).putOff();
           LiveRunDirectory directory = hold.begin(() -> LiveRunDirectory.create(wanted))) {
         Consumer<String> progress = json ? _ -> {} : hold::say;
         progress.accept(LiveFabrics.describeDatapath(live));

@@ -20,6 +20,7 @@ public final class RestartTimer {
   private boolean isAnnounced;
   private long announcedNs;
   private long attemptedNs;
+  private boolean wasDiskFull;
 
   /** After the last attempt; zero if that has succeeded. */
   private Duration pause = Duration.ZERO;
@@ -34,6 +35,10 @@ public final class RestartTimer {
    */
   public Step next(LogLimit limit, Need need, boolean isReady, LocalTime now, long nowNs) {
     isWindowUsed &= limit.time() != null && limit.allows(now);
+    if (need == Need.DISK_FULL && !wasDiskFull) {
+      pause = Duration.ZERO; // Clients wait from now on anyway.
+    }
+    wasDiskFull = need == Need.DISK_FULL;
     if (need == Need.NONE) {
       isAnnounced = false;
       pause = Duration.ZERO;

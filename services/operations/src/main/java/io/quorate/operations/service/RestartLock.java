@@ -27,7 +27,7 @@ public record RestartLock(Path runDirectory) {
    * Waits for the end of an automatic restart, and puts off the next until the result is closed.
    * Commands do not wait for each other.
    */
-  RunLock putOff() {
+  public RunLock putOff() {
     try (RunLock _ = await()) {
       return lock(COMMAND).orElse(() -> {});
     }

@@ -121,6 +121,17 @@ final class LogLimitTest {
   }
 
   @Test
+  void aFullDiskDoesNotWaitForThePauseAfterFailures() {
+    Service service = new Service(PLAIN, MIB);
+    service.fails = true;
+    int failures = service.run(Duration.ofHours(10)).attempts.size();
+    service.fails = false;
+    service.diskBytes = service.bytes;
+
+    assertThat(service.run(Duration.ofMinutes(1)).attempts).hasSize(failures + 1);
+  }
+
+  @Test
   void aFullDiskWaitsForNoTimeUnlessTheLogIsNotItsCause() {
     Service service = new Service(at("23:30"), MIB);
     service.diskBytes = 100 * MIB;
