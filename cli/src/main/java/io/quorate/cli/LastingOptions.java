@@ -33,7 +33,7 @@ final class LastingOptions {
       paramLabel = "COMMAND",
       description =
           "Shell command that makes a server write its data to $SERVER_DIR, before a backup or a"
-              + " restart. Default: the script flush of a shipped recipe.")
+              + " restart. Default: the script flush of the recipe.")
   private @Nullable String flush;
 
   @Option(
@@ -42,7 +42,7 @@ final class LastingOptions {
       description =
           "Shell command that ends a server in order, before a backup or a restart. What still runs"
               + " then gets SIGTERM. The command 'true' also accepts any exit code of the server."
-              + " Default: the script shut-down of a shipped recipe.")
+              + " Default: the script shut-down of the recipe.")
   private @Nullable String shutDown;
 
   @Option(
