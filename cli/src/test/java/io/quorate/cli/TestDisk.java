@@ -16,6 +16,7 @@ final class TestDisk implements AutoCloseable {
       """
       import fcntl, os, struct, sys
       for each in sys.argv[1:]:
+          assert os.path.ismount(each), "this would shut down the machine's own file system"
           fcntl.ioctl(os.open(each, os.O_RDONLY), 0x8004587D, struct.pack("I", 2))
       """;
 
