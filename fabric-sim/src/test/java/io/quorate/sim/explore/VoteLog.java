@@ -23,7 +23,7 @@ final class VoteLog {
     this.scope = scope;
     this.fabric = fabric;
     VoteSwitch member = new VoteSwitch(fabric, "S1", false);
-    this.packets = new OrderedPackets(member.site.setup, member, () -> {});
+    this.packets = new OrderedPackets(member.site.setup, true, member, () -> {});
     for (int slot = 0; slot < size(); slot++) {
       packets.delivered(
           new LogEntry.Position(slot, 0), true, packet(word(slot).equals("retry") ? 0 : slot));

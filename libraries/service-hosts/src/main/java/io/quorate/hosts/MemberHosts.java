@@ -35,6 +35,7 @@ import io.quorate.hosts.supervision.HostSupervisor;
 import io.quorate.hosts.supervision.ReplayWarnings;
 import io.quorate.hosts.supervision.Restarts;
 import io.quorate.hosts.supervision.StartingFiles;
+import io.quorate.paxos.Durability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -73,7 +74,8 @@ final class MemberHosts {
     this.site = site;
     this.urgent = new UrgentProposal(site.output, site.patienceNs);
     this.warnings = new ReplayWarnings(site);
-    this.packets = new OrderedPackets(site.setup, site.output, wake);
+    boolean hasJournal = site.fabric.group().durability() != Durability.VOLATILE;
+    this.packets = new OrderedPackets(site.setup, hasJournal, site.output, wake);
 
     this.snapshots = new SnapshotGate(packets);
     this.repair = new LogRepair(site, packets);

@@ -202,6 +202,16 @@ public final class ServiceHosts {
     return member != null && member.packets.needsDeliveriesAgain();
   }
 
+  /** As {@link io.quorate.hosts.log.OrderedPackets#writeAll}. */
+  public boolean writeDeliveries() {
+    return member == null || member.packets.writeAll();
+  }
+
+  /** As {@link io.quorate.hosts.log.OrderedPackets#isBacklogFull}. */
+  public boolean isBacklogFull() {
+    return member != null && member.packets.isBacklogFull();
+  }
+
   /** A changed configuration of the group is in force. The views follow its learners. */
   public void configure(Configuration group) {
     if (member != null) {

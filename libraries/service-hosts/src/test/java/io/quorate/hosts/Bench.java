@@ -112,7 +112,7 @@ public final class Bench implements HostOutput {
             false);
     this.client = rack.client;
     this.site = new Site(rack.fabric, switchName, setup, Rack.VALUE_BYTES_MAX, this);
-    this.packets = new OrderedPackets(setup, this, () -> {});
+    this.packets = new OrderedPackets(setup, true, this, () -> {});
     this.digests = new ReplyDigests(site, packets.log);
     if (isStepped) {
       append(Stamps.firstTick(new LogEntry.Clock(nowNs, sources.seeds().get(), revision)));

@@ -387,7 +387,8 @@ public final class FastPath {
   public long release(boolean isEnding) {
     assert left.isEmpty() : "the program would overtake a frame that it has left";
     long nowNs = driver.nowNs();
-    int duties = paxos == null ? 0 : paxos.write(nowNs);
+    ServiceHosts side = parts.hosts();
+    int duties = paxos == null ? 0 : paxos.write(nowNs, side != null && side.isBacklogFull());
     Replica replica = parts.replica();
     if (hosts != null && hosts.write(Objects.requireNonNull(replica).nextSlot(), duties != 0)) {
       duties |= SharedMemory.DELIVERS;

@@ -83,14 +83,16 @@ final class PaxosTerms {
     }
   }
 
-  /** Writes the terms, and returns their duties. */
-  int write(long nowNs) {
+  /**
+   * Writes the terms, and returns their duties; none if the replica must get no more deliveries.
+   */
+  int write(long nowNs, boolean isBacklogFull) {
     // The program finishes each request of a burst before the next, so only deliveries show one.
     if (use != Use.PACKETS && replica.isLeader() && (deliveredCount > 1 || routine.isCrowded())) {
       restEndNs = nowNs + REST_NS; // Batches are cheaper, since the process must run anyway.
     }
     writeSessions();
-    Routine.Terms terms = nowNs - restEndNs < 0 ? null : routine.terms();
+    Routine.Terms terms = isBacklogFull || nowNs - restEndNs < 0 ? null : routine.terms();
     if (terms == null) {
       written = null;
       isUrgent = false;

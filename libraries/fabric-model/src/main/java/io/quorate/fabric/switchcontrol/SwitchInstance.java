@@ -313,7 +313,7 @@ public final class SwitchInstance {
       effects.fastPath.beforeFrame(program, tag, frame.bytes());
     }
     // A replay has no packet log, so this frame is dropped before the driver records it.
-    if (paxos != null && paxos.isEarlySnapshot(frame.bytes())) {
+    if (paxos != null && paxos.isEarly(frame.bytes())) {
       return Verdict.STOP;
     }
     // Nor can a replay decide which datagrams wait, so the recorded program says that.

@@ -49,6 +49,14 @@ public interface HostSide {
     return true;
   }
 
+  /**
+   * True while a volatile replica must ignore frames of this EtherType, because its deliveries wait
+   * in memory for the packet log.
+   */
+  default boolean holdsBack(int etherType) {
+    return false;
+  }
+
   /** Runs {@code done} once the journal need not repeat the deliveries so far after a power cut. */
   default void secure(Runnable done) {
     done.run();

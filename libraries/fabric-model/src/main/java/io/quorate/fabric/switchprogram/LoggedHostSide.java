@@ -21,6 +21,7 @@ import io.quorate.paxos.machine.Execution;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
+import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Supplier;
@@ -139,6 +140,21 @@ final class LoggedHostSide implements HostSide, HostOutput {
       counters.count(Reason.EARLY_SNAPSHOT);
     }
     return may;
+  }
+
+  /**
+   * A snapshot has no packets, so it must skip only slots that some member's files have. A member
+   * that takes no further deliveries is deaf, so that another leads if it has room.
+   */
+  @Override
+  public boolean holdsBack(int etherType) {
+    if (etherType == EtherType.REPAIR.code() || etherType == EtherType.FETCH.code()) {
+      return !hosts.writeDeliveries();
+    }
+    return hosts.isBacklogFull()
+        && EtherType.of(etherType) != null
+        && etherType != EtherType.REPLY.code()
+        && etherType != EtherType.REFUSAL.code();
   }
 
   @Override

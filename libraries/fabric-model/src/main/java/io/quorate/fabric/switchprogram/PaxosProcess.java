@@ -172,11 +172,13 @@ public final class PaxosProcess implements MemberProgram {
     return Verdict.STOP;
   }
 
-  /**
-   * True if the frame has a piece of a snapshot that must wait for the packet log. The replica asks
-   * for it again.
-   */
-  public boolean isEarlySnapshot(byte[] frame) {
+  /** True if the frame must wait for the packet log. Its sender repeats it. */
+  public boolean isEarly(byte[] frame) {
+    return isEarlySnapshot(frame)
+        || (journal == null && delivery != null && delivery.holdsBack(Ethernet.type(frame)));
+  }
+
+  private boolean isEarlySnapshot(byte[] frame) {
     return delivery != null
         && Ethernet.type(frame) == EtherType.PIECE.code()
         && PaxosFrame.read(frame) instanceof Decoded.Frame read

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  *
  * <p>No request waits for a sync of these logs. Instead the replica's journal keeps each delivery
  * until {@link #secure} says that the logs have stored it, and repeats the deliveries after a power
- * cut.
+ * cut. A volatile replica repeats nothing, so its deliveries are never dropped here.
  */
 public final class OrderedPackets {
 
@@ -31,6 +31,7 @@ public final class OrderedPackets {
   private static final int MERGED_MAX = 1 << 10;
 
   private static final int UNWRITTEN_BYTES_MAX = 16 << 20;
+  private static final int VOLATILE_BACKLOG_BYTES = 64 << 10;
 
   public final PacketLog log;
   public final Rulings rulings;
@@ -41,6 +42,7 @@ public final class OrderedPackets {
   private final PacketLog ahead;
   private final HostSetup setup;
   private final HostOutput output;
+  private final boolean hasJournal;
   private RecentRequests recent;
 
   /** Deliveries that wait for room. Members may share a full disk, and then no log has them. */
@@ -72,8 +74,9 @@ public final class OrderedPackets {
   private Position chosen;
 
   /** {@code wake} is called when a sync has ended. */
-  public OrderedPackets(HostSetup setup, HostOutput output, Runnable wake) {
+  public OrderedPackets(HostSetup setup, boolean hasJournal, HostOutput output, Runnable wake) {
     this.setup = setup;
+    this.hasJournal = hasJournal;
     this.output = output;
     this.log = new PacketLog(setup.files(), PacketLog.MAIN, setup.logBytes());
     long aheadBytes = Math.max(setup.logBytes(), HostSetup.LOG_BYTES_MIN);
@@ -125,7 +128,7 @@ public final class OrderedPackets {
     if (isRefused) {
       output.count(Count.NOT_LOGGED);
     }
-    if (unwrittenBytes < UNWRITTEN_BYTES_MAX) {
+    if (unwrittenBytes < UNWRITTEN_BYTES_MAX || !hasJournal) {
       unwritten.add(entry);
       unwrittenBytes += entry.length();
     } else {
@@ -167,6 +170,16 @@ public final class OrderedPackets {
   /** True if deliveries were dropped for lack of room, and there is room for them now. */
   public boolean needsDeliveriesAgain() {
     return hasDropped && unwritten.isEmpty() && wereBothWritten;
+  }
+
+  /** Writes what it can; true if no delivery is left that a restart of the process would lose. */
+  public boolean writeAll() {
+    return unwritten.isEmpty() && log.flush() && ahead.flush();
+  }
+
+  /** True if so many deliveries wait in memory that a volatile replica should get no more. */
+  public boolean isBacklogFull() {
+    return unwrittenBytes >= VOLATILE_BACKLOG_BYTES;
   }
 
   public boolean isDiskFull() {
