@@ -203,6 +203,8 @@ class AtThePrompt(Case):
         self.assertIn("me 1 ok", self.ask("me 1 put x 5"))
         self.type("switch s3 start")
         self.read_until(attach, "crash s3 ends")
+        while b"put x 5" not in next(Path("live-attached").glob("*/hosts/h3.packets")).read_bytes():
+            time.sleep(0.05)
         self.type("link s1 s2 down")
         self.read_until(attach, "link-down s1-s2 begins")
         print("exit", file=self.mn.stdin, flush=True)
