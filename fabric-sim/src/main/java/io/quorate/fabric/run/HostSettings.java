@@ -20,7 +20,6 @@ import java.util.Set;
 final class HostSettings {
 
   private static final int LOG_BYTES_PER_SLOT = 1 << 12;
-  private static final int SHORT_LOG_SLOTS = 4;
 
   /** A log must hold more than the segments that an edge may have under way. */
   private static final int STREAM_LOG_BYTES_MIN = 1 << 18;
@@ -63,7 +62,7 @@ final class HostSettings {
     long leastBytes = scenario.application().hasStreams() ? streamBytes : 0;
     long slots =
         habits.contains(ServerHabit.SHORT_LOG)
-            ? SHORT_LOG_SLOTS
+            ? SimulatedKeeper.SHORT_LOG_SLOTS
             : scenario.fabric().group().windowSlots();
     long otherBytes =
         habits.containsAll(EnumSet.of(ServerHabit.SHORT_LOG, ServerHabit.IMAGES))

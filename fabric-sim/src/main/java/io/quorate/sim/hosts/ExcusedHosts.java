@@ -4,6 +4,7 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.hosts.driver.HostEvent;
 import io.quorate.hosts.supervision.HostStatus;
+import io.quorate.sim.SimulatedKeeper;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,11 +26,14 @@ final class ExcusedHosts {
   final boolean mayLeaveDoubt;
 
   private final Set<ServerHabit> habits;
+  private final boolean hasShortLog;
   private final BooleanSupplier hasDiffered;
   private final Map<String, Integer> missesInARow = new TreeMap<>();
 
-  ExcusedHosts(Surroundings context, BooleanSupplier hasDiffered) {
+  ExcusedHosts(Surroundings context, int windowSlots, BooleanSupplier hasDiffered) {
     this.habits = context.habits();
+    this.hasShortLog =
+        habits.contains(ServerHabit.SHORT_LOG) || windowSlots <= SimulatedKeeper.SHORT_LOG_SLOTS;
     this.hasDiffered = hasDiffered;
     this.mayLeaveDoubt =
         !habits.contains(ServerHabit.DETERMINISTIC)
@@ -61,7 +65,7 @@ final class ExcusedHosts {
 
   /** True if servers have differed, and a short log has left this host behind at each new start. */
   private boolean isOutrun(HostStatus host) {
-    return habits.contains(ServerHabit.SHORT_LOG)
+    return hasShortLog
         && hasDiffered.getAsBoolean()
         && missesInARow.getOrDefault(host.name(), 0) >= MISSES_MAX;
   }
