@@ -14,8 +14,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[4]
 RECIPE = ROOT / "examples/servers/redis"
-# This command declares no data in files, so each start replays the log.
-REPLAYED = f"true; exec {RECIPE}/serve"
+# This command runs a second program, so it declares no data in files, and each start replays the log.
+REPLAYED = f"/bin/true; exec {RECIPE}/serve"
 RUN = Path("/run/quorate/redis")
 DATA = Path("data").absolute()
 HOSTS = ("h1", "h2", "h3")

@@ -82,7 +82,7 @@ final class LastingFabricIT {
     assertThat(fabric.refused(redisIn(foreign))).contains("not created by Quorate");
     assertThat(fabric.refused("down", "--data", foreign)).contains("holds no fabric");
     Path script = Files.copy(Path.of(TypedFabric.REDIS), fabric.root.resolve("serve"));
-    Object[] up = fabric.up("--data", data, "--tcp", "--server", "true; sh " + script);
+    Object[] up = fabric.up("--data", data, "--tcp", "--server", "/bin/true; sh " + script);
     fabric.live(up);
     assertThat(fabric.redis("INCR n")).isEqualTo(":1");
     assertThat(fabric.refused(up)).contains("is in use");
@@ -100,7 +100,8 @@ final class LastingFabricIT {
     start.waitFor();
     fabric.live("stop");
 
-    fabric.live(fabric.up("--data", data, "--tcp", "--server", "true; sh " + script, "--no-skip"));
+    fabric.live(
+        fabric.up("--data", data, "--tcp", "--server", "/bin/true; sh " + script, "--no-skip"));
     assertThat(fabric.redis("INCR n")).isEqualTo(":2");
     fabric.live("stop");
     fabric.live("down", "--data", data);

@@ -59,6 +59,7 @@ final class ShippedRecipesTest {
           @redis/serve --port 1 & exec shop          # false
           shop & @redis/serve                        # false
           shop --daemon; @redis/serve                # false
+          /bin/true; exec @redis/serve               # false
           shop --cache @redis/serve                  # false
           cd @redis && shop                          # false
           redis-server --unixsocket admin            # false

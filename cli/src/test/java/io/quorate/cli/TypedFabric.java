@@ -35,7 +35,7 @@ final class TypedFabric implements AutoCloseable {
       Invocation.ROOT.resolve("examples/servers/redis/serve").toAbsolutePath().toString();
 
   /** This command declares no data in files, so each start replays the log. */
-  static final String REPLAYED_REDIS = "true; exec " + REDIS;
+  static final String REPLAYED_REDIS = "/bin/true; exec " + REDIS;
 
   /** Short, since Open vSwitch's sockets are in it. */
   final Path root = Files.createTempDirectory(Path.of("/tmp"), "q");
