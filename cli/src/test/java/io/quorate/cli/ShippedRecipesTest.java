@@ -70,6 +70,22 @@ final class ShippedRecipesTest {
     assertThat(ShippedRecipes.declaresDataInFiles(server)).isEqualTo(declares);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "export PORT=1; mkdir -p /srv/shop, true, true",
+    "shop --daemon, false, true",
+    "shop &, false, false"
+  })
+  void aFileThatIsReadWithADotMayStartASecondServer(
+      String text, boolean inCommand, boolean inWrapper) throws IOException {
+    Path file = Files.writeString(home.resolve("settings"), text);
+    String command = ". %s && exec %s/redis/serve".formatted(file, RECIPES);
+    Path wrapper = Files.writeString(home.resolve("wrapper"), command);
+
+    assertThat(ShippedRecipes.declaresDataInFiles(command)).isEqualTo(inCommand);
+    assertThat(ShippedRecipes.declaresDataInFiles("sh " + wrapper)).isEqualTo(inWrapper);
+  }
+
   @Test
   void aCopyDeclaresTheSameUntilItRunsAnotherServer() throws IOException {
     String recipe = Files.readString(RECIPES.resolve("redis/serve"));

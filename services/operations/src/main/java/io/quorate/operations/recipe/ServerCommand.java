@@ -68,6 +68,9 @@ public final class ServerCommand {
     Path folder;
     boolean exportsAll;
 
+    /** False once a command may have left a second server behind. */
+    boolean isAlone;
+
     Scope(Path folder, Map<String, String> exported, List<String> arguments, int depth) {
       this.folder = folder;
       this.exported = new HashMap<>(exported);
@@ -85,6 +88,11 @@ public final class ServerCommand {
       return word.equals("\"$@\"") || word.equals("$@")
           ? arguments.stream()
           : Stream.of(SimpleCommand.expand(word, this::value));
+    }
+
+    /** A wrapper may prepare its server. In the command itself, a program may be a second one. */
+    void ran(String program) {
+      isAlone &= local.containsKey("0") || TOOLS.contains(program);
     }
 
     void assign(String word, boolean exports) {
@@ -128,13 +136,12 @@ public final class ServerCommand {
 
   private void read(String text, Scope scope, boolean isWholeServer) {
     List<SimpleCommand> commands = SimpleCommand.allOf(text);
-    boolean isAlone = isWholeServer && commands.stream().noneMatch(SimpleCommand::isBackground);
+    scope.isAlone = isWholeServer && commands.stream().noneMatch(SimpleCommand::isBackground);
     for (int i = 0; i < commands.size(); i++) {
       List<String> words = commands.get(i).words().stream().flatMap(scope::expand).toList();
       if (!runBuiltin(words, scope)) {
-        runProgram(words, scope, isAlone && i == commands.size() - 1);
-        // A wrapper may prepare its server. In the command itself, this may be a second server.
-        isAlone &= scope.local.containsKey("0") || TOOLS.contains(words.getFirst());
+        runProgram(words, scope, scope.isAlone && i == commands.size() - 1);
+        scope.ran(words.getFirst());
       }
     }
   }
@@ -189,11 +196,15 @@ public final class ServerCommand {
     }
   }
 
-  /** Takes the variables of a file that the shell reads with a dot. */
+  /** Follows a file that the shell reads with a dot, but not the programs that it runs. */
   private void include(String word, Scope scope) {
     for (SimpleCommand each :
         SimpleCommand.allOf(resolve(scope.folder, word).map(ServerCommand::textOf).orElse(""))) {
-      var _ = runBuiltin(each.words().stream().flatMap(scope::expand).toList(), scope);
+      List<String> words = each.words().stream().flatMap(scope::expand).toList();
+      scope.isAlone &= !each.isBackground();
+      if (!runBuiltin(words, scope)) {
+        scope.ran(words.getFirst());
+      }
     }
   }
 
