@@ -3,15 +3,17 @@ package io.quorate.ovs.topology;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Inter-process locks, which the kernel releases when their holder dies. */
 public final class FileLocks {
@@ -19,10 +21,13 @@ public final class FileLocks {
   /** Not below /run/lock, where anybody could have made it first. */
   private static final Path DIRECTORY = Path.of("/run/quorate-locks");
 
+  /** The inodes that this process holds. To open and close one again would release its lock. */
+  private static final Set<Object> HELD = new HashSet<>();
+
   private FileLocks() {}
 
   /** A lock that is held until it is closed; the file stays, empty, unless it is removed. */
-  public record Held(Path file, FileChannel channel, FileLock lock) implements AutoCloseable {
+  public record Held(Path file, Object key, FileLock lock) implements AutoCloseable {
 
     /** Deletes the file; a waiting process notices and creates a new one. */
     public void remove() {
@@ -31,11 +36,18 @@ public final class FileLocks {
 
     @Override
     public void close() {
-      try {
-        channel.close();
-      } catch (IOException e) {
-        throw new TopologyException("cannot release a lock: " + e.getMessage(), e);
-      }
+      release(this);
+    }
+  }
+
+  private static synchronized void release(Held held) {
+    if (held.lock().isValid()) {
+      HELD.remove(held.key());
+    }
+    try {
+      held.lock().channel().close();
+    } catch (IOException e) {
+      throw new TopologyException("cannot release a lock: " + e.getMessage(), e);
     }
   }
 
@@ -53,24 +65,23 @@ public final class FileLocks {
   }
 
   /** Takes a lock; empty if somebody else holds it. */
-  public static Optional<Held> attempt(String name) {
+  public static synchronized Optional<Held> attempt(String name) {
     Path file = file(name);
     try {
       Files.createDirectories(DIRECTORY);
+      if (HELD.contains(key(file))) {
+        return Optional.empty();
+      }
       FileChannel channel = open(file);
       Object key = key(file);
-      FileLock lock = null;
-      try {
-        lock = channel.tryLock();
-      } catch (OverlappingFileLockException e) {
-        // Another thread of this process holds it.
-      }
+      FileLock lock = channel.tryLock();
       // The file may have been removed between its opening and its locking.
       if (lock == null || !key.equals(key(file))) {
         channel.close();
         return Optional.empty();
       }
-      return Optional.of(new Held(file, channel, lock));
+      HELD.add(key);
+      return Optional.of(new Held(file, key, lock));
     } catch (AccessDeniedException e) {
       throw new TopologyException("only root can do this; use sudo", e);
     } catch (IOException e) {
@@ -103,7 +114,11 @@ public final class FileLocks {
   }
 
   private static Object key(Path file) throws IOException {
-    return Files.exists(file) ? Files.getAttribute(file, "unix:ino") : "";
+    try {
+      return Files.getAttribute(file, "unix:ino");
+    } catch (NoSuchFileException _) {
+      return new Object();
+    }
   }
 
   /** Takes a lock, and waits for it up to a minute. */
