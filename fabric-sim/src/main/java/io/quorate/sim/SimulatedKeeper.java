@@ -30,11 +30,6 @@ import org.jspecify.annotations.Nullable;
 /** Looks at, restarts, saves and loads the simulated servers of one switch. */
 public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
 
-  /**
-   * The habit {@code short-log} gives a packet log the size that a window of so many slots does.
-   */
-  public static final int SHORT_LOG_SLOTS = 4;
-
   private static final long LOOK_NS = 100_000;
   private static final long COMMAND_NS = 3_000_000;
   private static final long IMAGE_NS_MAX = 40_000_000;

@@ -19,6 +19,7 @@ import java.util.Set;
 /** Derives from a scenario what a live fabric takes as options for its service hosts. */
 final class HostSettings {
 
+  private static final int SHORT_LOG_SLOTS = 4;
   private static final int LOG_BYTES_PER_SLOT = 1 << 12;
 
   /** A log must hold more than the segments that an edge may have under way. */
@@ -44,6 +45,16 @@ final class HostSettings {
   }
 
   /**
+   * True if the log has the size of the habit {@code short-log}, which a small window gives too.
+   */
+  static boolean hasShortLog(Scenario scenario, Set<ServerHabit> habits) {
+    Set<ServerHabit> withShortLog = EnumSet.of(ServerHabit.SHORT_LOG);
+    withShortLog.addAll(habits);
+    long bytes = logBytes(scenario, habits);
+    return bytes < HostSetup.LOG_BYTES_DEFAULT && bytes <= logBytes(scenario, withShortLog);
+  }
+
+  /**
    * Short requests get a log in proportion to the window, so that a campaign which draws a small
    * window also fills the log and saves hosts.
    */
@@ -62,7 +73,7 @@ final class HostSettings {
     long leastBytes = scenario.application().hasStreams() ? streamBytes : 0;
     long slots =
         habits.contains(ServerHabit.SHORT_LOG)
-            ? SimulatedKeeper.SHORT_LOG_SLOTS
+            ? SHORT_LOG_SLOTS
             : scenario.fabric().group().windowSlots();
     long otherBytes =
         habits.containsAll(EnumSet.of(ServerHabit.SHORT_LOG, ServerHabit.IMAGES))

@@ -42,6 +42,11 @@ record RunSurroundings(RunContext run) implements Surroundings {
   }
 
   @Override
+  public boolean hasShortLog() {
+    return HostSettings.hasShortLog(run.scenario, habits());
+  }
+
+  @Override
   public long durationNs() {
     return run.scenario.durationNs();
   }

@@ -4,7 +4,6 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.hosts.driver.HostEvent;
 import io.quorate.hosts.supervision.HostStatus;
-import io.quorate.sim.SimulatedKeeper;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,10 +29,9 @@ final class ExcusedHosts {
   private final BooleanSupplier hasDiffered;
   private final Map<String, Integer> missesInARow = new TreeMap<>();
 
-  ExcusedHosts(Surroundings context, int windowSlots, BooleanSupplier hasDiffered) {
+  ExcusedHosts(Surroundings context, BooleanSupplier hasDiffered) {
     this.habits = context.habits();
-    this.hasShortLog =
-        habits.contains(ServerHabit.SHORT_LOG) || windowSlots <= SimulatedKeeper.SHORT_LOG_SLOTS;
+    this.hasShortLog = context.hasShortLog();
     this.hasDiffered = hasDiffered;
     this.mayLeaveDoubt =
         !habits.contains(ServerHabit.DETERMINISTIC)

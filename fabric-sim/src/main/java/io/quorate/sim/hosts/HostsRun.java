@@ -86,8 +86,7 @@ public final class HostsRun {
     this.report = report;
     this.saves = new SaveWatch(context, servers, report);
     this.refusals = new RefusedWrites(context, serviceFabric);
-    this.excused =
-        new ExcusedHosts(context, serviceFabric.group().windowSlots(), this::breaksConditions);
+    this.excused = new ExcusedHosts(context, this::breaksConditions);
     long hosts = serviceFabric.hosts().stream().filter(serviceFabric::serves).count();
     this.watch = new ServerWatch(context, hosts, this::breaksConditions, report);
     this.equalAnswers = new EqualAnswers(report);

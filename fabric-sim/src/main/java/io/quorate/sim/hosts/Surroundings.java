@@ -24,6 +24,8 @@ public interface Surroundings {
 
   Set<ServerHabit> habits();
 
+  boolean hasShortLog();
+
   long durationNs();
 
   long patienceNs();
