@@ -2,7 +2,6 @@ package io.quorate.cli;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
-import io.quorate.hosts.driver.Upkeep;
 import io.quorate.operations.server.ChangedFiles;
 import io.quorate.operations.server.FirstEnvironment;
 import io.quorate.ovs.server.HostOptions;
@@ -79,8 +78,7 @@ final class LastingOptions {
       OwnFiles own = ownFiles(server, mayRestart && ShippedRecipes.declaresDataInFiles(server));
       hosts = hosts.with(hosts.criu(), hosts.files(), hosts.start(), own);
       checkRestartTime(hosts);
-      // The log must not overflow while it waits for its restart.
-      return launch.withHosts(hosts.restartsByItself() ? hosts.on(Upkeep.Storage.DISK) : hosts);
+      return launch.withHosts(hosts);
     }
     checkRestartTime(hosts);
     if (isDataInFiles || flush != null || shutDown != null) {

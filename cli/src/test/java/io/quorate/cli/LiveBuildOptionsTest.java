@@ -3,6 +3,11 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fabric.FabricFile;
+import io.quorate.hosts.driver.Upkeep;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +43,27 @@ final class LiveBuildOptionsTest {
     assertThatThrownBy(() -> plain.launch(false, false)).hasMessageContaining(words);
     assertThat(parsed("--server=shop " + option).launch(false, false).hosts().isDeterministic())
         .isTrue();
+  }
+
+  /** Only a limited log gets images often enough to keep the size of {@code --host-log}. */
+  @ParameterizedTest
+  @CsvSource({", DISK", "/opt/criu, LIMITED_DISK"})
+  void theLogOfARecipeWithFilesIsLimitedOnlyIfImagesTrimIt(Path criu, Upkeep.Storage storage) {
+    Path recipe = Invocation.ROOT.resolve("examples/servers/redis");
+    LaunchOptions launch =
+        parsed("--tcp --host-log=16MiB --server=" + recipe.resolve("serve")).launch(true, false);
+    HostOptions hosts = launch.hosts();
+    if (criu != null) {
+      hosts = hosts.with(criu, null, hosts.start(), hosts.ownFiles()).on(storage);
+    }
+
+    HostOptions lasting =
+        new LastingOptions()
+            .addTo(launch.withHosts(hosts), FabricFile.read(recipe.resolve("fabric.yaml")))
+            .hosts();
+
+    assertThat(lasting.restartsByItself()).isTrue();
+    assertThat(lasting.upkeep().storage()).isEqualTo(storage);
   }
 
   private static LiveBuildOptions parsed(String words) {
