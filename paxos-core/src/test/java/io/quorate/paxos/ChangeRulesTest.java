@@ -25,6 +25,7 @@ import io.quorate.paxos.message.Message.Vote;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,12 +34,18 @@ import org.junit.jupiter.params.provider.ValueSource;
  * slots. So a change that is chosen in slot 0 governs the slots from 5 on. {@link RangesTest} has
  * the rules of the range that fills the slots in between.
  */
+@ParameterizedClass
+@ValueSource(booleans = {true, false})
 final class ChangeRulesTest {
 
   private static final Value TO_2_4_5 = change(1, 2, 4, 5);
   private static final Ballot OF_2 = new Ballot(1, 2);
 
-  private boolean usesRanges = true;
+  private boolean usesRanges;
+
+  ChangeRulesTest(boolean usesRanges) {
+    this.usesRanges = usesRanges;
+  }
 
   private Solo node(int self) {
     Setup setup = Setup.of(5).beginners(3).windowSlots(4).machine(true);
@@ -96,10 +103,8 @@ final class ChangeRulesTest {
   }
 
   /** A found value may be chosen already, and a client may have seen it. */
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void noReadIsTakenWhileFoundVotesWaitForTheWindow(boolean ranges) {
-    usesRanges = ranges;
+  @Test
+  void noReadIsTakenWhileFoundVotesWaitForTheWindow() {
     Solo leader = leaderInTransition();
     leader.hears(4, promise(vote(5, put(101))));
     for (long slot = 1; slot < 4; slot++) {
@@ -108,7 +113,7 @@ final class ChangeRulesTest {
     leader.hears(3, new Ack(OF_2, 1, 0));
     leader.hears(4, new Ack(OF_2, 4, 0));
     leader.waits(5);
-    assertThat(leader.proposals()).containsKey(ranges ? 1L : 4L).doesNotContainKey(5L);
+    assertThat(leader.proposals()).containsKey(usesRanges ? 1L : 4L).doesNotContainKey(5L);
 
     assertThat(leader.isAskedToRead(1)).containsExactly(new Refusal(8, 1, Reason.BUSY, 2));
   }
@@ -157,6 +162,7 @@ final class ChangeRulesTest {
 
   @Test
   void noRangeEndsTheOldMembersSlotsUntilTheNewOnesHaveCaughtUp() {
+    usesRanges = true;
     Solo leader = leaderInTransition();
     leader.hears(4, promise());
 
