@@ -60,8 +60,8 @@ class Maintenance(unittest.TestCase):
         self.assertEqual(Client()("INCR", "n"), "3")
 
     def test_last_files_stay_after_a_failed_replay(self) -> None:
-        # No copy is kept of the text of a link. This command declares nothing, so each start replays the log.
-        server = f"umask 022; {RECIPE}/serve --appendonly yes --timeout $(readlink /run/timeout)"
+        # No copy is kept of the text of a link.
+        server = f"{fabric.REPLAYED} --appendonly yes --timeout $(readlink /run/timeout)"
         Path("/run/timeout").symlink_to("700")
         fabric.up("--criu", "none", server=server)
         Client()("CONFIG", "GET", "timeout")

@@ -276,7 +276,7 @@ final class LiveMachinesTest {
             "--duration",
             "5min",
             "--workload",
-            "kv:think=100ms,requests=50",
+            "kv:think=100ms,requests=200",
             "--out",
             "run");
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
