@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.paxos.cluster.Setup;
 import io.quorate.paxos.cluster.Solo;
+import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.message.Message.Ack;
 import io.quorate.paxos.message.Message.Chosen;
@@ -253,6 +254,21 @@ final class ChangeRulesTest {
     leader.leads(30, 3, 4);
 
     assertThat(leader.replica().isLeader()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRemovedLeaderHearsTheVotesForItsLastProposals(boolean isLean) {
+    Solo follower = node(2);
+    follower.learns(TO_2_4_5, Value.NOOP, Value.NOOP, Value.NOOP, Value.NOOP);
+    follower.hears(1, new Message.Trust(FIRST_BALLOT, 5, 5, 0));
+    assertThat(follower.replica().audience()).doesNotContain(1);
+    Message accept = new Message.Accept(FIRST_BALLOT, 5, put(1), isLean);
+
+    List<Effect> effects =
+        follower.replica().step(new Event.Received(new Envelope(1, 1, 1, accept)));
+
+    assertThat(effects).anyMatch(each -> each instanceof Effect.Send(int to, Learn _) && to == 1);
   }
 
   // ---------------------------------------------------------------- what is proposed and applied

@@ -85,6 +85,19 @@ final class SharedRulesTest {
     assertThat(rules.refuse(0, 1, chosen)).isTrue();
   }
 
+  @Test
+  void aFirstLeaderTakesValuesOnceAFollowerHasAnsweredIt() {
+    ReplicaConfig config = ReplicaConfig.of(1, 3);
+    SharedRules rules = new SharedRules(config, new MemberIndex(config, false));
+    Message chosen = new Message.Chosen(0, Value.NOOP);
+    assertThat(rules.refuse(1, 1, chosen)).isTrue();
+
+    rules.refuse(1, 1, new Message.Ack(new Ballot(0, 1), 0, 0));
+
+    assertThat(rules.refuse(1, 1, chosen)).isFalse();
+    assertThat(rules.unconfirmed()).isNull();
+  }
+
   private static ReplicaConfig withStandby(int node, int sessionsMax) {
     return ReplicaConfig.durable(node, 4)
         .withInitial(Configuration.of(List.of(1, 2, 3), Quorums.majority(3)))

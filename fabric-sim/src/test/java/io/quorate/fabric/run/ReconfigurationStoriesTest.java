@@ -141,7 +141,6 @@ class ReconfigurationStoriesTest {
     assertThat(back.count(Figure.HOSTS_GIVEN_UP)).isZero();
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {PACKETS, STORE})
   void theLeaderIsTakenOutOfItsGroup(String name) {
@@ -160,7 +159,7 @@ class ReconfigurationStoriesTest {
     RunResult run =
         scenario(slow)
             .at("200ms", "reconfigure: {remove: S2, add: S4}")
-            .at("320ms", "crash: S1", "for: 400ms")
+            .at("233ms", "crash: S1", "for: 400ms")
             .lasting("2s")
             .isFine();
 

@@ -107,10 +107,22 @@ public final class LeanVotes {
       }
     } else if (followersNeedEachOther(vote.slot())
         || !quorums.isAcceptor(members.indexOf(leader))) {
-      out.add(new Effect.Broadcast(vote));
+      sendToAll(vote, out);
     } else {
       out.add(new Effect.Send(leader, vote));
       sendToNonVoters(vote, quorums, out);
+    }
+  }
+
+  /**
+   * Sends a vote to every member, and to a leader that is none any more: it hands over only once it
+   * has learnt all that it proposed.
+   */
+  void sendToAll(Learn vote, EffectSink out) {
+    out.add(new Effect.Broadcast(vote));
+    int leader = vote.ballot().node();
+    if (leader != members.self() && !activeMembers.audience().contains(leader)) {
+      out.add(new Effect.Send(leader, vote));
     }
   }
 

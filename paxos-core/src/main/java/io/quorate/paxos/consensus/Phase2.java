@@ -89,7 +89,7 @@ public final class Phase2 {
       if (isLean) {
         leanVotes.send(vote, out);
       } else {
-        out.add(new Effect.Broadcast(vote));
+        leanVotes.sendToAll(vote, out);
       }
     }
     learn(members.selfIndex(), ballot, slot);

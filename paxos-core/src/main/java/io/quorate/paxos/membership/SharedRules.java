@@ -133,7 +133,7 @@ public final class SharedRules {
         hear(index, incarnation, trust.rules());
         areConfirmed = !differs(index, incarnation);
       }
-      case Message.Recovered _ -> areConfirmed |= !differs(index, incarnation);
+      case Message.Recovered _, Message.Ack _ -> areConfirmed |= !differs(index, incarnation);
       case Message.Canvass canvass -> hear(index, incarnation, canvass.rules());
       case Message.Prepare prepare -> hear(index, incarnation, prepare.rules());
       case Message.Join join when join.rules() != 0 -> hear(index, incarnation, join.rules());
