@@ -17,11 +17,11 @@ final class VolatileFullDiskTest {
   private static final Fabric FABRIC =
       TestFabrics.changed("wan-three-fast", "  tick: 1ms", "  tick: 1ms\n  window: 4");
 
-  /** The habit's own full disks come long after the story. */
+  /** The duration is over before the habit would fill the disk by itself. */
   private static RunContext fullAfter50Ms(Story story) {
     RunContext run =
         new RunContext(
-            story.seed(5).lasting("10000s").at("0s", "servers: full-disk").scenario(),
+            story.seed(5).lasting("0.000001s").at("0s", "servers: full-disk").scenario(),
             Outputs.NONE);
     run.start();
     run.simulator.runUntil(50 * MS);
