@@ -73,8 +73,11 @@ final class ShippedRecipesTest {
   @ParameterizedTest
   @CsvSource({
     "export PORT=1; mkdir -p /srv/shop, true, true",
-    "shop --daemon, false, true",
-    "shop &, false, false"
+    "off () { hash -r; }; off; if [ -n $A ]; then export B=1; fi, true, true",
+    "case $A in CYGWIN*|MSYS*) B=1;; esac, true, true",
+    "if true; then /opt/shop --daemon; fi, false, true",
+    "setsid shop, false, true",
+    "/opt/shop &, false, false"
   })
   void aFileThatIsReadWithADotMayStartASecondServer(
       String text, boolean inCommand, boolean inWrapper) throws IOException {

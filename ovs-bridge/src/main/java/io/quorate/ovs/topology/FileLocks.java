@@ -113,6 +113,7 @@ public final class FileLocks {
         file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
   }
 
+  /** The inode. A missing file gets a key that equals no other. */
   private static Object key(Path file) throws IOException {
     try {
       return Files.getAttribute(file, "unix:ino");

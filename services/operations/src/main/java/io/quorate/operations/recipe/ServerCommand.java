@@ -201,11 +201,22 @@ public final class ServerCommand {
     for (SimpleCommand each :
         SimpleCommand.allOf(resolve(scope.folder, word).map(ServerCommand::textOf).orElse(""))) {
       List<String> words = each.words().stream().flatMap(scope::expand).toList();
-      scope.isAlone &= !each.isBackground();
-      if (!runBuiltin(words, scope)) {
-        scope.ran(words.getFirst());
+      String program = words.stream().dropWhile(ServerCommand::isPrefix).findFirst().orElse("");
+      if (!runBuiltin(words, scope) && mayBeProgram(program, scope)) {
+        scope.isAlone &= !each.isBackground();
+        scope.ran(program);
       }
     }
+  }
+
+  private static boolean isPrefix(String word) {
+    return PREFIXES.contains(word) || ASSIGNMENT.matcher(word).matches();
+  }
+
+  /** False for the shell's own words, and for functions, whose commands are read as they stand. */
+  private static boolean mayBeProgram(String word, Scope scope) {
+    return word.matches(".*[/$`].*")
+        || (!BUILTINS.contains(word) && places(word, scope, true).anyMatch(Files::isRegularFile));
   }
 
   private void runScript(List<String> words, Scope scope, boolean isProgram, boolean isWhole) {
@@ -228,11 +239,15 @@ public final class ServerCommand {
     }
   }
 
-  private static Optional<Path> find(String word, Scope scope, boolean isProgram) {
+  private static Stream<Path> places(String word, Scope scope, boolean isProgram) {
     String path = isProgram && !word.contains("/") ? scope.value("PATH") + ":." : ".";
     return Stream.of(path.split(":", -1))
         .flatMap(each -> resolve(scope.folder, each).stream())
-        .flatMap(each -> resolve(each, word).stream())
+        .flatMap(each -> resolve(each, word).stream());
+  }
+
+  private static Optional<Path> find(String word, Scope scope, boolean isProgram) {
+    return places(word, scope, isProgram)
         .filter(Files::isRegularFile)
         .findFirst()
         .filter(each -> !each.toString().matches("(/usr)?/s?bin/.*"));
