@@ -112,6 +112,9 @@ public final class ServedPort implements DatagramHandler {
   /** The images that are being taken of the server. */
   int images;
 
+  /** When the server's state was last saved; 0 if never. */
+  public long savedNs;
+
   /**
    * Identifies the most recent server process on this host that has caught up with the log. The
    * value is the id of the process's socket, which changes at each restart.

@@ -266,6 +266,7 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
             + (habits.contains(ServerHabit.SLOW_IMAGES) ? random.nextLong(SLOW_IMAGE_NS_MAX) : 0),
         failure -> {
           port.images -= images;
+          port.savedNs = simulator.nowNs();
           done.accept(failure);
         },
         server -> {

@@ -15,7 +15,7 @@ public final class SaveWatch {
   private final List<ServedPort> servers;
   private final ViolationSink report;
 
-  /** By host, when a slow image last paused its server. */
+  /** By host, when a slow save last paused its server. */
   private final Map<String, Long> pausedNs = new TreeMap<>();
 
   SaveWatch(Surroundings context, List<ServedPort> servers, ViolationSink report) {
@@ -24,7 +24,7 @@ public final class SaveWatch {
     this.report = report;
   }
 
-  /** When a slow image last paused the host's server; 0 if none has. */
+  /** When a slow save last paused the host's server; 0 if none has. */
   public long pausedNs(String host) {
     return pausedNs.getOrDefault(host, 0L);
   }
@@ -38,6 +38,9 @@ public final class SaveWatch {
             .toArray(String[]::new);
     if (paused.length > 0 && context.habits().contains(ServerHabit.SLOW_IMAGES)) {
       List.of(paused).forEach(host -> pausedNs.put(host, context.simulator().nowNs()));
+    }
+    if (context.habits().contains(ServerHabit.SLOW_LOOKS)) { // A save lies between two looks.
+      servers.forEach(each -> pausedNs.merge(each.host().name(), each.savedNs, Math::max));
     }
     if (paused.length > 1 && context.isUndisturbed()) {
       report.violation(
