@@ -14,14 +14,14 @@ local JOIN, PREPARE, CLIENT, REPLY = 0x7a00, 0x7a20, 0x7a40, 0x7a41
 local NACK, REPAIR, CHOSEN, REFUSAL = 0x7a42, 0x7a43, 0x7a44, 0x7a45
 local ACK, CANVASS, SUPPORT, PIECE, FETCH = 0x7a46, 0x7a47, 0x7a48, 0x7a49, 0x7a4a
 local RECOVER, RECOVERED = 0x7a4b, 0x7a4c
-local READ, HANDOVER = 0x7a4d, 0x7a4e
+local READ, HANDOVER, CUSTOM = 0x7a4d, 0x7a4e, 0x7a4f
 
 local TYPES = {
   [JOIN] = "JOIN", [ACCEPT] = "ACCEPT", [LEARN] = "LEARN", [TRUST] = "TRUST",
   [PROMISE] = "PROMISE", [PREPARE] = "PREPARE", [CLIENT] = "CLIENT", [REPLY] = "REPLY",
   [NACK] = "NACK", [REPAIR] = "REPAIR", [CHOSEN] = "CHOSEN", [REFUSAL] = "REFUSAL",
   [ACK] = "ACK", [CANVASS] = "CANVASS", [SUPPORT] = "SUPPORT", [PIECE] = "PIECE", [FETCH] = "FETCH",
-  [READ] = "READ", [HANDOVER] = "HANDOVER",
+  [READ] = "READ", [HANDOVER] = "HANDOVER", [CUSTOM] = "CUSTOM",
   [RECOVER] = "RECOVER", [RECOVERED] = "RECOVERED",
 }
 
@@ -197,6 +197,11 @@ local function handed_over(tvb, ethertype)
   return string.format("%d.%d", bit.band(tvb(46, 4):uint(), 0x7fffffff), tvb(50, 2):uint())
 end
 
+-- True if the frame of a user's protocol is about a slot.
+local function names_slot(tvb)
+  return tvb(12, 4):uint() ~= 0
+end
+
 local function add_flags(tree, tvb)
   local flags = tree:add(f.flags, tvb(3, 1))
   flags:add(f.noop, tvb(3, 1))
@@ -253,11 +258,15 @@ local function add_header(tree, tvb, ethertype)
   tree:add(f.group, tvb(4, 2))
   tree:add(f.sender, tvb(6, 2))
   tree:add(f.incarnation, tvb(8, 4))
-  local ballot = tree:add(f.ballot, tvb(12, 6), ballot_text(tvb, 12))
-  ballot:add(f.round, tvb(12, 4))
-  ballot:add(f.node, tvb(16, 2))
+  if ethertype ~= CUSTOM then
+    local ballot = tree:add(f.ballot, tvb(12, 6), ballot_text(tvb, 12))
+    ballot:add(f.round, tvb(12, 4))
+    ballot:add(f.node, tvb(16, 2))
+  end
   tree:add(f.length, tvb(18, 2))
-  tree:add(f.slot, tvb(20, 8))
+  if ethertype ~= CUSTOM or names_slot(tvb) then
+    tree:add(f.slot, tvb(20, 8))
+  end
   if ethertype == PROMISE then
     tree:add(f.watermark, tvb(28, 8))
     tree:add(f.held_from, tvb(36, 8))
@@ -376,6 +385,8 @@ local function info_text(tvb, ethertype)
   end
   if SLOT_WORD[ethertype] then
     say(SLOT_WORD[ethertype], tostring(tvb(20, 8):uint64()))
+  elseif ethertype == CUSTOM and names_slot(tvb) then
+    say("slot", tostring(tvb(20, 8):uint64()))
   end
   if bit.band(tvb(3, 1):uint(), NOOP) ~= 0 then
     local is_range = tvb(2, 1):uint() == 3

@@ -35,7 +35,7 @@ class TutorialTest {
   TutorialTest() throws IOException {}
 
   @ParameterizedTest
-  @CsvSource({"main, SeatsModel", "main, SeatsServer", "test, SeatsTest", "test, SeatsProperties"})
+  @CsvSource({"main, SeatsModel", "test, SeatsTest", "test, SeatsProperties"})
   void showsThisCode(String folder, String type) throws IOException {
     assertThat(page).contains("`src/%s/java/com/example/%s.java`".formatted(folder, type));
     assertThat(blocks("java")).contains(source(folder, type));

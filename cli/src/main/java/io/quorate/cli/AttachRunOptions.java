@@ -3,13 +3,16 @@ package io.quorate.cli;
 import io.quorate.base.file.BadFile;
 import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.client.OfferedRate;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.report.Report;
-import io.quorate.fabric.server.ServiceSource;
+import io.quorate.fabric.server.UserClasses;
 import io.quorate.fabric.traffic.Datagram;
 import io.quorate.fabric.traffic.ObservedTraffic;
 import io.quorate.ovs.run.AttachPlan;
@@ -112,12 +115,21 @@ final class AttachRunOptions {
   }
 
   /** Checks all that can be checked before the network is known. */
-  Function<FaultSchedule, AttachPlan> plan(boolean ownServers) {
+  Function<FaultSchedule, AttachPlan> plan(boolean ownServers, Fabric sample) {
     knossos.requireUsable(!model.equals("none"));
     Workload parsed = workload(ownServers);
     long lengthNs = Objects.requireNonNullElse(durationNs, Long.MAX_VALUE);
     ScenarioOptions.requireLongEnough(lengthNs);
-    Function<List<Datagram>, ObservedTraffic> reader = AttachPlan.reader(model, ownServers);
+    Function<List<Datagram>, ObservedTraffic> reader =
+        model.isEmpty() && Application.of(sample, Workload.DEFAULT) instanceof OwnService own
+            ? datagrams -> ObservedTraffic.of(datagrams, own)
+            : AttachPlan.reader(model, ownServers);
+    if (sample.ownService() != null && parsed != null && parsed.protocol() != Protocol.KEY_VALUE) {
+      throw BadFile.whole(
+          "--workload " + workload,
+          "with service.class, clients use that service's protocol",
+          "write kv, with settings such as clients and think");
+    }
     MeasureOptions measured = measuring.read(lengthNs);
     return schedule ->
         new AttachPlan(
@@ -125,12 +137,22 @@ final class AttachRunOptions {
   }
 
   Report withSecondOpinion(Report report, Path run) {
-    return knossos.addTo(report, run, () -> ServiceSource.loadModel(model), check.budget());
+    return knossos.addTo(
+        report,
+        run,
+        () ->
+            model.isEmpty()
+                ? Application.of(LiveRunDirectory.fabric(run), Workload.DEFAULT).model()
+                : UserClasses.model(model),
+        check.budget());
   }
 
   /** Adds what the built-in clients' protocol implies. */
-  HostOptions completed(HostOptions given) {
+  HostOptions completed(HostOptions given, Fabric sample) {
     Workload parsed = workload(given.ownServers());
+    if (sample.ownService() != null) {
+      return given.forClients(Application.of(sample, Workload.DEFAULT));
+    }
     return parsed == null ? given : given.forClients(parsed.protocol());
   }
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -125,8 +126,8 @@ final class AttachVerb implements Callable<Integer>, Checkable {
   @Option(
       names = "--durable",
       description =
-          "Replicas keep their state on disk while attached. Default: in memory, unless the group"
-              + " or the faults need disks.")
+          "Replicas keep their state on disk while attached. Default: in memory, unless the group,"
+              + " the faults or a protocol of your own need disks.")
   private boolean durable;
 
   @Option(
@@ -157,9 +158,12 @@ final class AttachVerb implements Callable<Integer>, Checkable {
       names = "--set",
       paramLabel = "KEY=VALUE",
       description =
-          "Change a key under paxos or cost, like paxos.batch=16, in the fabric that describes the"
+          "Change a key under paxos or cost, like paxos.batch=16, or service.class, model or agree, in the fabric that describes the"
               + " network (docs/test/experiments.md). May be repeated.")
   private List<String> changes = List.of();
+
+  @Option(names = OwnCode.PROTOCOL, paramLabel = "PATH:CLASS", description = OwnCode.PROTOCOL_TEXT)
+  private @Nullable String protocol;
 
   @Mixin private BaselineOption baseline = new BaselineOption();
 
@@ -198,7 +202,7 @@ final class AttachVerb implements Callable<Integer>, Checkable {
   @Override
   public void check() {
     var _ = options();
-    var _ = run.plan(ownServers);
+    var _ = run.plan(ownServers, settings().sample());
     var _ = run.faults(console);
   }
 
@@ -210,7 +214,7 @@ final class AttachVerb implements Callable<Integer>, Checkable {
       return ExitCode.FINE;
     }
     AttachOptions options = options();
-    Function<FaultSchedule, AttachPlan> plan = run.plan(ownServers);
+    Function<FaultSchedule, AttachPlan> plan = run.plan(ownServers, settings().sample());
     Function<Fabric, FaultSchedule> faults = run.faults(console);
     return LiveVerb.told("attach", console, () -> attach(options, faults, plan));
   }
@@ -241,7 +245,9 @@ final class AttachVerb implements Callable<Integer>, Checkable {
     if (!obstacle.isEmpty()) {
       throw BadFile.whole("--cache", obstacle, "leave it out");
     }
-    AttachedSettings settings = new AttachedSettings(changes);
+    AttachedSettings settings = settings();
+    OwnCode.requireLive(settings.sample());
+    boolean needsDisks = durable || settings.sample().ownProtocol() != null;
     return new AttachOptions(
         directory(),
         ovsDirectory == null ? AttachOptions.defaultOvsDirectory() : ovsDirectory,
@@ -253,10 +259,18 @@ final class AttachVerb implements Callable<Integer>, Checkable {
         hosts,
         service == null ? "" : service.substring(0, colon),
         service == null ? PORT : Integer.parseInt(service.substring(colon + 1)),
-        settings.isDurable(durable) || run.drawsFaults() ? Durability.DURABLE : Durability.VOLATILE,
+        settings.isDurable(needsDisks) || run.drawsFaults()
+            ? Durability.DURABLE
+            : Durability.VOLATILE,
         Objects.requireNonNullElse(electionNs, 0L),
         cache,
         variant(settings));
+  }
+
+  private AttachedSettings settings() {
+    Stream<String> named =
+        Stream.ofNullable(protocol).map(each -> OwnCode.protocol(each).toString());
+    return new AttachedSettings(Stream.concat(changes.stream(), named).toList());
   }
 
   private AttachedVariant variant(AttachedSettings settings) {
@@ -324,7 +338,9 @@ final class AttachVerb implements Callable<Integer>, Checkable {
     LaunchOptions processes =
         new LaunchOptions(rawPort.kind(), run.seed(), true)
             .withFastPath(!Boolean.FALSE.equals(fastPath))
-            .withHosts(inModeOfServers(run.completed(serviceHosts.read(ownServers)), options));
+            .withHosts(
+                inModeOfServers(
+                    run.completed(serviceHosts.read(ownServers), settings().sample()), options));
     if (processes.hosts().hasStreams()) {
       KernelSupport.require();
     }

@@ -13,7 +13,7 @@ import io.quorate.check.model.FailedTake;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Reading;
 import io.quorate.check.txn.Terms;
-import io.quorate.fabric.server.ServiceSource;
+import io.quorate.fabric.server.UserClasses;
 import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,7 +129,7 @@ final class CheckOptions {
       return null;
     }
     if (modelName.contains(File.pathSeparator)) {
-      return ServiceSource.loadModel(modelName);
+      return UserClasses.model(modelName);
     }
     throw BadFile.whole(
         "--model " + modelName, "no such model", Nearest.advice(modelName, names, "choose one of"));

@@ -2,13 +2,19 @@ package io.quorate.cli;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.UserClass;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
+import io.quorate.fabric.server.UserClasses;
 import io.quorate.sim.explore.Explored;
 import io.quorate.sim.explore.Explorer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,6 +40,20 @@ final class ExploreVerb implements Callable<Integer> {
   private final Console console;
 
   @Mixin private final ScopeOptions scope = new ScopeOptions();
+
+  @Option(
+      names = OwnCode.PROTOCOL,
+      paramLabel = "PATH:CLASS",
+      description =
+          "Your own OrderingProtocol, with the options from --members to --crashes. Default: the"
+              + " shipped replica.")
+  private @Nullable String protocol;
+
+  @Option(
+      names = "--setting",
+      paramLabel = "NAME=VALUE",
+      description = "A setting of that protocol. May be repeated.")
+  private Map<String, String> settings = Map.of();
 
   @Option(
       names = "--no-reductions",
@@ -87,9 +107,21 @@ final class ExploreVerb implements Callable<Integer> {
 
   private Explorer explorer() {
     try {
-      return Explorer.ofReplicas(scope.scope());
+      if (protocol == null && !settings.isEmpty()) {
+        throw BadFile.whole("--setting", "needs --protocol", "add it, or leave --setting out");
+      }
+      return protocol == null
+          ? Explorer.ofReplicas(scope.scope())
+          : Explorer.ofProtocol(
+              scope.scope().ofProtocol(),
+              UserClasses.protocol(UserClass.parse("protocol", protocol)),
+              List.of(),
+              new TreeMap<>(settings));
     } catch (IllegalArgumentException e) {
-      throw BadFile.whole("explore", "--" + e.getMessage(), "choose another number");
+      throw BadFile.whole(
+          "explore",
+          "--" + e.getMessage(),
+          protocol == null ? "choose another number" : "change the options");
     }
   }
 

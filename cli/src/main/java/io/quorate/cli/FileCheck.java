@@ -19,10 +19,10 @@ import io.quorate.check.model.Model;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.report.RunOutcome;
-import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.ScenarioModels;
 import io.quorate.fabric.verdict.DeclaredModels;
 import io.quorate.fabric.verdict.SecondOpinion;
+import io.quorate.testkit.origin.TrialCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -185,9 +185,10 @@ final class FileCheck {
   }
 
   private static @Nullable Model<?> ofTrial(Path run, String classPath) {
-    Application application = TrialClasses.application(run, classPath);
+    TrialCode code = TrialClasses.code(run, classPath);
+    Application application = code.application();
     return ScenarioModels.needsReplay(application)
-        ? ScenarioModels.of(RunDirectory.read(run, application).scenario())
+        ? ScenarioModels.of(code.read(run).scenario())
         : application.model();
   }
 

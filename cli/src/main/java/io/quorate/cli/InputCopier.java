@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -27,9 +28,10 @@ final class InputCopier {
   /** A larger directory on a class path has more than a program, so only its classes are taken. */
   private static final long DIRECTORY_BYTES_MAX = 100L << 20;
 
-  /** The jar of a switch app is the only other file that a fabric file names. */
+  /** Where a fabric file names the jar of a switch app, or a class path. */
   private static final Pattern JAR =
-      Pattern.compile("\\bjar\"?: *(?:\"([^\"]+)\"|'([^']+)'|([^,}#\\r\\n]*[^,}#\\s]))");
+      Pattern.compile(
+          "\\b(?:jar|protocol|class)\"?: *(?:\"([^\"]+)\"|'([^']+)'|([^,}#\\r\\n]*[^,}#\\s]))");
 
   private final ProjectFiles files;
   private final Path draft;
@@ -121,16 +123,20 @@ final class InputCopier {
   private String withCopiedJar(MatchResult entry, String fabric) {
     int group = entry.group(1) != null ? 1 : entry.group(2) != null ? 2 : 3;
     String name = entry.group(group);
+    UnaryOperator<String> copy = each -> copyBeside(fabric, each);
+    return entry.group().substring(0, entry.start(group) - entry.start())
+        + (entry.group().startsWith("jar") ? copy.apply(name) : SweepInputs.withPath(name, copy))
+        + entry.group().substring(entry.end(group) - entry.start());
+  }
+
+  private String copyBeside(String fabric, String name) {
     Path jar =
         name.startsWith("~/")
             ? Path.of(System.getProperty("user.home"), name.substring(1))
             : Path.of(fabric).resolveSibling(name);
-    if (!Files.exists(jar)) {
-      return entry.group();
-    }
-    return entry.group().substring(0, entry.start(group) - entry.start())
-        + UncheckedIo.get(() -> summed(tree(jar))).getFileName()
-        + entry.group().substring(entry.end(group) - entry.start());
+    return Files.exists(jar)
+        ? String.valueOf(UncheckedIo.get(() -> summed(tree(jar))).getFileName())
+        : name;
   }
 
   /** A jar may name further jars by paths that start at its own. */

@@ -209,7 +209,7 @@ final class LiveBuildOptions {
     boolean mustGrow = isOnDisk && all.criu() == null && all.save() == null;
     return new LaunchOptions(rawPort.kind(), seed, !silent, key, LogOptions.DEFAULT)
         .withFastPath(!noFastPath)
-        .withServers(server, "")
+        .withServer(server)
         .withHosts(mustGrow ? all.on(Upkeep.Storage.DISK) : all);
   }
 

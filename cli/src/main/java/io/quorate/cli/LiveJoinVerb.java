@@ -115,6 +115,7 @@ final class LiveJoinVerb implements Callable<Integer> {
       lasting.withoutSharedKey();
     }
     Fabric fabric = KeptTables.fabric(console, fabricName);
+    OwnCode.requireNone(fabric, "on several machines");
     return LiveVerb.told(console, () -> join(fabric, machines));
   }
 

@@ -11,6 +11,7 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.scenario.Spared;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machinerun.MachineRun;
 import io.quorate.operations.service.LiveFabrics;
@@ -98,6 +99,7 @@ final class LiveRunVerb implements Callable<Integer>, Checkable {
         Disturbed.without(
             options.read(console, fabricName, faultsName, false).bySeed().apply(building.seed()));
     knossos.requireUsable(scenario);
+    OwnCode.requireLive(scenario.fabric());
     return scenario;
   }
 
@@ -113,6 +115,7 @@ final class LiveRunVerb implements Callable<Integer>, Checkable {
   }
 
   private Integer runOnMachines(JoinedFabric joined, Scenario scenario) {
+    OwnCode.requireNone(scenario.fabric(), "on several machines");
     LiveBuildOptions.requireNone(console, spec.commandLine().getParseResult());
     if (!FabricFile.write(joined.fabric()).equals(FabricFile.write(scenario.fabric()))
         || !joined.machines().equals(LiveJoinVerb.machines(console, fabricName))) {
@@ -169,7 +172,8 @@ final class LiveRunVerb implements Callable<Integer>, Checkable {
             scenario.durationNs());
     return Spared.DISKS_OF_A_STANDING_FABRIC.when(isStanding(fabric))
         ? drawn
-        : RandomRepairs.addTo(drawn, fabric, scenario.seed(), scenario.durationNs());
+        : ProtocolCode.suiting(
+            fabric, RandomRepairs.addTo(drawn, fabric, scenario.seed(), scenario.durationNs()));
   }
 
   private static boolean isStanding(Fabric fabric) {

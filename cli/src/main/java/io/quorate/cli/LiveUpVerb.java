@@ -2,6 +2,8 @@ package io.quorate.cli;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.machines.Part;
 import io.quorate.operations.agent.LastingFabric;
 import io.quorate.operations.agent.Watchdog;
@@ -85,6 +87,10 @@ final class LiveUpVerb implements Callable<Integer> {
       throw BadFile.whole(
           fabric.name(), "is a plain network, which has no metrics", "leave out --metrics");
     }
+    if (data != null || building.server() != null) {
+      OwnCode.requireNone(fabric, "with --server or --data");
+    }
+    OwnCode.requireLive(fabric);
     DataFolder folder = data == null ? defaultFolder(fabric) : DataFolder.named(data);
     if (staysInForeground && folder == null) {
       throw BadFile.whole(
@@ -113,6 +119,9 @@ final class LiveUpVerb implements Callable<Integer> {
         building.launch(
             folder != null && LiveFabrics.hasServiceHosts(fabric),
             folder != null && folder.hasPlainLog());
+    if (fabric.ownService() != null) {
+      built = built.withHosts(built.hosts().forClients(Application.of(fabric, Workload.DEFAULT)));
+    }
     return listen.addTo(servers.addTo(built, fabric), fabric, Part.WHOLE, metrics);
   }
 

@@ -53,7 +53,7 @@ final class ReplayVerb implements Callable<Integer> {
 
   @Mixin private BudgetOption check = new BudgetOption();
 
-  @Mixin private TrialClasses classes = new TrialClasses();
+  @Mixin private final TrialClasses classes;
 
   @Mixin private ServerOptions server = new ServerOptions();
 
@@ -62,6 +62,7 @@ final class ReplayVerb implements Callable<Integer> {
 
   ReplayVerb(Console console) {
     this.console = console;
+    this.classes = new TrialClasses(console);
   }
 
   @Override
@@ -90,7 +91,7 @@ final class ReplayVerb implements Callable<Integer> {
 
   /** Replays every replica of a live run from its recorded inputs. */
   private int live() {
-    ReplayedRun replayed = LiveRunDirectory.replay(run);
+    ReplayedRun replayed = LiveRunDirectory.replay(run, classes::withClasses);
     String version = LiveRunDirectory.version(run);
     Report report = LiveReport.ofReplay(replayed, version).plus(LiveRunDirectory.measured(run));
     int code = console.print(LiveReport.withVerdict(report, SavedRun.open(run)), json);

@@ -5,7 +5,10 @@ import io.quorate.base.file.Units;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricSetting;
+import io.quorate.fabric.GroupProtocol;
 import io.quorate.fabric.Service;
+import io.quorate.fabric.ServiceClass;
+import io.quorate.fabric.UserClass;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
@@ -22,7 +25,9 @@ import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.run.ProvidedController;
 import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.server.ServiceSource;
+import io.quorate.fabric.server.UserClasses;
+import io.quorate.fabric.switchprogram.ProtocolCode;
+import io.quorate.paxos.Durability;
 import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.sim.swarm.DrawnServers;
 import java.nio.file.Path;
@@ -31,8 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,12 +61,15 @@ sealed class ScenarioOptions permits SimulatorOptions {
               + " (docs/files/workload.md). Default: kv.")
   private String workload = WORKLOAD;
 
+  @Option(names = OwnCode.PROTOCOL, paramLabel = "PATH:CLASS", description = OwnCode.PROTOCOL_TEXT)
+  private @Nullable String protocol;
+
   @Option(
       names = "--service",
       paramLabel = "PATH:CLASS",
       description =
           "Your own service, like target/tickets.jar:com.example.Tickets (docs/test/testkit.md)."
-              + " Default: a key-value service.")
+              + " Short for --set service.class. Default: that of the fabric, or a key-value service.")
   private @Nullable String service;
 
   @Option(
@@ -118,12 +124,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
     return null;
   }
 
-  /** Null unless a user's protocol orders the requests, in place of Paxos. */
-  @Nullable Application ownProtocol(Fabric fabric, Application served) {
-    return null;
-  }
-
-  /** The options that name a real server and its requests, or a user's protocol. */
+  /** The options that name a real server and its requests. */
   List<String> serverWords(boolean isAbsolute) {
     return List.of();
   }
@@ -148,9 +149,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
     ProjectFiles files = new ProjectFiles(console.home());
 
     requireLongEnough(durationNs());
-    List<FabricSetting> settings = changes.stream().map(FabricSetting::parse).toList();
-    Fabric fabric =
-        baseline.applyTo(KeptTables.fabric(console, files.foundFabric(fabricName), settings));
+    Fabric fabric = baseline.applyTo(fabric(console, files.foundFabric(fabricName)));
     boolean isController = ProvidedController.isIn(fabric);
     FaultSchedule faults = faults(files, fabric, faultsName);
     long defaultNs = faults.covering(isController ? ProvidedController.DURATION_NS : DURATION_NS);
@@ -171,8 +170,8 @@ sealed class ScenarioOptions permits SimulatorOptions {
     if (isDeterministic()) {
       requireHosts(fabric, fabricName);
     }
-    Application served = application(fabric, asked);
-    Application application = Objects.requireNonNullElse(ownProtocol(fabric, served), served);
+    Application application = application(fabric, asked);
+    var _ = ProtocolCode.features(fabric); // Loads the class before anything is written.
     boolean drawsKnobs = knobs && fabric.hasPaxos() && !isController && faultsName.equals(RANDOM);
     LongFunction<Scenario> bySeed;
     if (isLasting()) {
@@ -190,6 +189,31 @@ sealed class ScenarioOptions permits SimulatorOptions {
     String knobsOption = drawsKnobs ? " --knobs" : "";
     return new Scenarios(
         fabric, bySeed, fabricName, faultsName, knobsOption + settings(durationNs, defaultNs));
+  }
+
+  private Fabric fabric(Console console, ProjectFiles.Found file) {
+    List<FabricSetting> settings =
+        new ArrayList<>(changes.stream().map(FabricSetting::parse).toList());
+    Fabric fabric = KeptTables.fabric(console, file, settings);
+    if (!fabric.hasPaxos() || (protocol == null && service == null && model == null)) {
+      return fabric;
+    }
+    if (protocol != null) {
+      settings.add(OwnCode.protocol(protocol));
+    }
+    if (service != null) {
+      settings.add(
+          FabricSetting.ofText("service.class", UserClass.parse("service", service).text()));
+    }
+    if (model != null && service == null && fabric.ownService() == null) {
+      throw BadFile.whole(
+          "--model " + model,
+          "a model needs a service of your own",
+          "add --service, or leave it out");
+    } else if (model != null) {
+      settings.add(FabricSetting.ofText("service.model", model));
+    }
+    return KeptTables.fabric(console, file, settings);
   }
 
   private static LongFunction<Scenario> lasting(FabricScenarios campaign, boolean drawsKnobs) {
@@ -246,15 +270,16 @@ sealed class ScenarioOptions permits SimulatorOptions {
   }
 
   private void requireNoService(String fabricName, String why) {
-    if (!workload.equals(WORKLOAD) || service != null || model != null) {
-      throw BadFile.whole(fabricName, why, "leave out --workload, --service and --model");
+    if (!workload.equals(WORKLOAD) || service != null || model != null || protocol != null) {
+      throw BadFile.whole(
+          fabricName, why, "leave out --workload, --protocol, --service and --model");
     }
   }
 
   private Application application(Fabric fabric, Workload asked) {
     RealServer server = realServer(asked);
     if (server != null) {
-      if (service != null || model != null) {
+      if (fabric.ownService() != null) {
         throw BadFile.whole(
             "--server",
             "cannot be combined with --service or --model",
@@ -263,13 +288,8 @@ sealed class ScenarioOptions permits SimulatorOptions {
       RealServerRuns.requireAnswers(fabric, asked, server);
       return server;
     }
-    if (service == null) {
-      if (model != null) {
-        throw BadFile.whole(
-            "--model " + model,
-            "a model needs a service of your own",
-            "add --service, or leave it out");
-      }
+    ServiceClass named = fabric.ownService();
+    if (named == null) {
       return ProvidedStore.orProtocol(fabric, asked);
     }
     if (asked.protocol() != Protocol.KEY_VALUE) {
@@ -278,14 +298,21 @@ sealed class ScenarioOptions permits SimulatorOptions {
           "with --service, clients use that service's protocol",
           "write kv, with settings such as clients and think");
     }
-    OwnService own = new ServiceSource(service, model).load();
+    OwnService own = UserClasses.service(named);
     own.requireClock(fabric);
     return own;
   }
 
   /** Refuses a fabric that can never answer; its run would look like a protocol failure. */
   private void requireAnswers(Fabric fabric, String fabricName, Workload asked) {
-    Scenario calm = new Scenario(fabric, asked, FaultSchedule.NONE, 1, durationNs());
+    // The fabric is tried with the built-in code. Paxos may need the disks that a protocol does
+    // not.
+    Fabric plain =
+        fabric.ownProtocol() == null
+            ? fabric
+            : fabric.withGroups(each -> each.with(GroupProtocol.PAXOS, Durability.DURABLE));
+    Scenario calm =
+        new Scenario(plain.withCode(null, null), asked, FaultSchedule.NONE, 1, durationNs());
     new ReachabilityCheck(fabric, calm.patienceNs(), asked.timeoutMaxNs())
         .complaint()
         .ifPresent(why -> {
@@ -293,7 +320,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
               fabricName, why, "fix the fabric; temporary failures belong in a fault file");
         });
     TrialRun trial = new TrialRun(calm, fabricName);
-    if (service == null && !ProvidedStore.isIn(fabric)) {
+    if (fabric.ownService() == null && !ProvidedStore.isIn(fabric)) {
       trial.requireRoom();
     }
     trial.requireAnswers();
@@ -323,18 +350,18 @@ sealed class ScenarioOptions permits SimulatorOptions {
   List<String> words() {
     List<String> words = new ArrayList<>();
     words.add("--workload=" + workload);
-    changes.forEach(each -> words.add("--set=" + each));
+    changes.forEach(
+        each -> words.add("--set=" + SweepInputs.withClassPath(each, ScenarioOptions::absolute)));
     if (givenDurationNs != null) {
       words.add("--duration=" + givenDurationNs + "ns");
     }
     words.addAll(baseline.words());
     words.add("--budget=" + budgetNs + "ns");
+    if (protocol != null) {
+      words.add(OwnCode.PROTOCOL + "=" + fromAnywhere(protocol));
+    }
     if (service != null) {
-      int end = service.lastIndexOf(':');
-      words.add(
-          Stream.of(service.substring(0, end).split(":"))
-              .map(entry -> Path.of(entry).toAbsolutePath().toString())
-              .collect(Collectors.joining(":", "--service=", service.substring(end))));
+      words.add("--service=" + fromAnywhere(service));
     }
     if (model != null) {
       words.add("--model=" + model);
@@ -349,6 +376,14 @@ sealed class ScenarioOptions permits SimulatorOptions {
     return words;
   }
 
+  private static String fromAnywhere(String type) {
+    return SweepInputs.withPath(type, ScenarioOptions::absolute);
+  }
+
+  private static String absolute(String entry) {
+    return Path.of(entry).toAbsolutePath().toString();
+  }
+
   /** The options that are not at their defaults, each with a space before it. */
   private String settings(long durationNs, long defaultNs) {
     StringBuilder text = new StringBuilder();
@@ -356,6 +391,9 @@ sealed class ScenarioOptions permits SimulatorOptions {
     changes.forEach(each -> text.append(" --set ").append(ShellText.word(each)));
     if (!workload.equals(WORKLOAD)) {
       text.append(" --workload ").append(ShellText.word(workload));
+    }
+    if (protocol != null) {
+      text.append(" --protocol ").append(ShellText.word(protocol));
     }
     if (service != null) {
       text.append(" --service ").append(ShellText.word(service));

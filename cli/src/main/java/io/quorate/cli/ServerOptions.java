@@ -118,7 +118,9 @@ final class ServerOptions {
     }
     RunDirectory.Recorded recorded =
         RunDirectory.read(
-            run, saved.with(program(command, saved.stepTimeout()).with(start.over(saved.start()))));
+            run,
+            saved.with(program(command, saved.stepTimeout()).with(start.over(saved.start()))),
+            classes::withClasses);
     RealServerRuns.requireHosts(recorded.scenario().fabric());
     return recorded;
   }

@@ -84,7 +84,7 @@ final class ShrinkVerb implements Callable<Integer> {
           "Real-time limit for checking a history. Default: as many steps as take about 10s.")
   private @Nullable Long budgetNs;
 
-  @Mixin private TrialClasses classes = new TrialClasses();
+  @Mixin private final TrialClasses classes;
 
   @Mixin private ServerOptions server = new ServerOptions();
 
@@ -93,6 +93,7 @@ final class ShrinkVerb implements Callable<Integer> {
 
   ShrinkVerb(Console console) {
     this.console = console;
+    this.classes = new TrialClasses(console);
   }
 
   @Override
@@ -151,7 +152,7 @@ final class ShrinkVerb implements Callable<Integer> {
   private Scenario simulated(LiveScenario live) {
     Scenario scenario =
         new Scenario(
-            live.fabric(),
+            classes.withClasses(live.fabric()),
             live.workload(),
             Disturbances.addTo(live.faults()),
             live.seed(),

@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.ServiceClass;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.report.Line;
@@ -112,9 +112,10 @@ final class SimulatedRuns {
 
   /** A run is named after the user's service, or else after its fabric. */
   private static String name(Scenario scenario) {
-    return scenario.application() instanceof OwnService own && own.source() != null
-        ? own.source().name()
-        : scenario.fabric().name();
+    ServiceClass own = scenario.fabric().ownService();
+    return own == null
+        ? scenario.fabric().name()
+        : own.type().simpleName().toLowerCase(Locale.ROOT);
   }
 
   private Saved record(

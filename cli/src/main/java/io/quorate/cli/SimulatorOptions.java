@@ -1,15 +1,9 @@
 package io.quorate.cli;
 
-import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Service;
-import io.quorate.fabric.app.Application;
-import io.quorate.fabric.app.OwnProtocol;
-import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.plan.RoundTrips;
-import io.quorate.fabric.server.ServiceSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +13,6 @@ import picocli.CommandLine.Option;
 
 /** Adds what decides a simulated run, but is chosen for a live fabric when that is built. */
 final class SimulatorOptions extends ScenarioOptions {
-
-  static final String PROTOCOL = "--protocol";
 
   @Option(
       names = DETERMINISTIC,
@@ -47,34 +39,6 @@ final class SimulatorOptions extends ScenarioOptions {
               + " from qualify --record. Default: the requests of --workload.")
   private @Nullable Path requests;
 
-  @Option(
-      names = PROTOCOL,
-      paramLabel = "PATH:CLASS",
-      description =
-          "Your own OrderingProtocol, like raft.jar:com.example.Raft (docs/test/protocols.md)."
-              + " Default: Paxos.")
-  private @Nullable String protocol;
-
-  @Override
-  @Nullable Application ownProtocol(Fabric fabric, Application served) {
-    if (protocol == null) {
-      return null;
-    }
-    if (served != Protocol.KEY_VALUE || deterministic || lasting) {
-      throw BadFile.whole(
-          PROTOCOL,
-          "orders only the workload kv, outside deterministic mode",
-          "use the test kit for other services (docs/test/protocols.md)");
-    }
-    if (fabric.services().size() != 1 || fabric.service().delivery() != Service.Delivery.PACKETS) {
-      throw BadFile.whole(
-          PROTOCOL,
-          "needs one group with service hosts, which execute what the protocol orders",
-          "use a fabric with `delivery: packets`, such as wan-three");
-    }
-    return OwnProtocol.load(Protocol.KEY_VALUE, protocol);
-  }
-
   @Override
   @Nullable RealServer realServer(Workload asked) {
     return server.read(asked, requests);
@@ -86,10 +50,6 @@ final class SimulatorOptions extends ScenarioOptions {
     if (requests != null) {
       words.addAll(
           List.of("--requests", (isAbsolute ? requests.toAbsolutePath() : requests).toString()));
-    }
-    if (protocol != null) {
-      words.add(PROTOCOL);
-      words.add(isAbsolute ? new ServiceSource(protocol, null).fromAnywhere() : protocol);
     }
     return words;
   }

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
 import io.quorate.cli.sweep.PlannedRun;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -42,6 +46,9 @@ record SweepInputs(
       return name() + " " + name;
     }
   }
+
+  private static final Pattern CLASS_SETTING =
+      Pattern.compile("((?:--set=)?(?:paxos\\.protocol|service\\.class)=)(['\"]?)(.*)\\2");
 
   private static final Map<String, Kind> OPTIONS =
       Map.of(
@@ -78,9 +85,11 @@ record SweepInputs(
     for (int at = fabric + 1; at < words.size(); at++) {
       String[] parts = words.get(at).split("=", 2);
       Kind kind = OPTIONS.get(parts[0]);
-      if (kind != null && parts.length == 2) {
+      if (kind == null) {
+        words.set(at, withClassPath(words.get(at), each -> rename.apply(Kind.CLASSES, each)));
+      } else if (parts.length == 2) {
         words.set(at, parts[0] + "=" + renamed(kind, parts[1], rename));
-      } else if (kind != null && ++at < words.size()) {
+      } else if (++at < words.size()) {
         words.set(at, renamed(kind, words.get(at), rename));
       }
     }
@@ -88,12 +97,27 @@ record SweepInputs(
   }
 
   private static String renamed(Kind kind, String value, BiFunction<Kind, String, String> rename) {
-    int colon = value.lastIndexOf(':');
-    return kind != Kind.CLASSES || colon < 0
-        ? rename.apply(kind, value)
-        : Stream.of(value.substring(0, colon).split(":"))
-            .map(each -> rename.apply(kind, each))
-            .collect(Collectors.joining(":", "", value.substring(colon)));
+    return kind == Kind.CLASSES
+        ? withPath(value, each -> rename.apply(kind, each))
+        : rename.apply(kind, value);
+  }
+
+  /** Renames the jars and directories of a setting that names a class; any other text stays. */
+  static String withClassPath(String setting, UnaryOperator<String> rename) {
+    Matcher named = CLASS_SETTING.matcher(setting);
+    return named.matches() && named.group(3).contains(":")
+        ? named.group(1) + Entry.yamlText(withPath(named.group(3), rename))
+        : setting;
+  }
+
+  /** Renames the jars and directories of {@code PATH:CLASS}. */
+  static String withPath(String type, UnaryOperator<String> rename) {
+    int colon = type.lastIndexOf(':');
+    return colon < 0
+        ? type
+        : Stream.of(type.substring(0, colon).split(":"))
+            .map(rename)
+            .collect(Collectors.joining(":", "", type.substring(colon)));
   }
 
   /**

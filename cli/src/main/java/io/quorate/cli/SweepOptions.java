@@ -7,6 +7,8 @@ import io.quorate.cli.sweep.Driver;
 import io.quorate.cli.sweep.Experiment;
 import io.quorate.cli.sweep.Grid;
 import io.quorate.cli.sweep.Variable;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.UserClass;
 import io.quorate.fabric.app.WorkloadText;
 import io.quorate.fabric.campaign.SeedRange;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,8 @@ import picocli.CommandLine.Parameters;
 final class SweepOptions {
 
   private static final String LOAD = "clients=1,4,16,64";
+  private static final String PAXOS = "Paxos";
+  private static final String PROTOCOL_KEY = "paxos.protocol=";
   private static final long SIMULATED_NS = 1_000_000_000L;
   private static final long LIVE_NS = 5_000_000_000L;
 
@@ -56,11 +61,10 @@ final class SweepOptions {
   private @Nullable String baselines;
 
   @Option(
-      names = SimulatorOptions.PROTOCOL,
+      names = OwnCode.PROTOCOL,
       paramLabel = "PATH:CLASS",
       description =
-          "A further curve, for your own OrderingProtocol in the simulated switches. May be"
-              + " repeated.")
+          "A further curve, for your own OrderingProtocol in the switches. May be" + " repeated.")
   private List<String> protocols = List.of();
 
   @Option(
@@ -126,9 +130,10 @@ final class SweepOptions {
       description = "Also draw the throughput over time, counted in intervals of this length.")
   private @Nullable Long intervalNs;
 
-  Experiment experiment(Consumer<String> warnings) {
+  /** {@code fabrics} reads a fabric file, whose protocol may give the curves their names. */
+  Experiment experiment(Consumer<String> warnings, Function<String, Fabric> fabrics) {
     Map<String, CurveOptions> named = new LinkedHashMap<>();
-    Grid grid = grid(named, warnings);
+    Grid grid = grid(named, protocolName(fabrics), warnings);
     Driver driver = driver();
     long usualNs = driver == Driver.SIMULATOR ? SIMULATED_NS : LIVE_NS;
     return new Experiment(
@@ -166,14 +171,37 @@ final class SweepOptions {
       throw BadFile.whole(
           words.getFirst(), "--mininet takes Mininet's network", "leave the file out");
     }
-    return words.subList(mininet ? 0 : 1, words.size());
+    List<String> options = new ArrayList<>(words.subList(mininet ? 0 : 1, words.size()));
+    boolean hasOwnProtocol =
+        !protocols.isEmpty()
+            || Stream.of(curves, changes, varied, words)
+                .flatMap(List::stream)
+                .anyMatch(each -> each.contains(PROTOCOL_KEY) || each.contains(OwnCode.PROTOCOL));
+    // Only Paxos has a fast path, which would flatter it.
+    if ((live || mininet) && hasOwnProtocol && !options.contains(Experiment.NO_FAST_PATH)) {
+      options.add(Experiment.NO_FAST_PATH);
+    }
+    return options;
+  }
+
+  /** What the baselines run. */
+  private String protocolName(Function<String, Fabric> fabrics) {
+    String written =
+        !mininet && fabrics.apply(fabric()).ownProtocol() instanceof UserClass type
+            ? type.text()
+            : "";
+    String text =
+        changes.stream()
+            .filter(each -> each.startsWith(PROTOCOL_KEY))
+            .reduce(written, (_, later) -> later);
+    return text.contains(":") ? text.replaceFirst(".*[:.$]", "").replaceAll("\\W", "") : PAXOS;
   }
 
   /**
    * A later {@code --vary} or {@code --curve} replaces an earlier one of that name, so that scripts
    * can be adapted. Fills in the curves that have names.
    */
-  private Grid grid(Map<String, CurveOptions> named, Consumer<String> warnings) {
+  private Grid grid(Map<String, CurveOptions> named, String protocol, Consumer<String> warnings) {
     Map<String, Variable> variables = new LinkedHashMap<>();
     variables.put(
         Variable.BASELINE,
@@ -188,11 +216,11 @@ final class SweepOptions {
     }
     texts.stream().map(Variable::parse).forEach(each -> variables.put(each.name(), each));
     variables.computeIfPresent(Variable.BASELINE, (_, each) -> each.plus(protocols));
-    if (!curves.isEmpty()) {
+    if (!curves.isEmpty() || !protocol.equals(PAXOS)) {
       Stream.concat(
               curves.stream().map(CurveOptions::parse),
               Objects.requireNonNull(variables.remove(Variable.BASELINE)).values().stream()
-                  .map(CurveOptions::ofBaseline))
+                  .map(each -> CurveOptions.ofBaseline(each, protocol)))
           .forEach(each -> {
             CurveOptions former = named.put(each.name(), each);
             if (former != null && !former.equals(each)) {

@@ -86,7 +86,7 @@ final class SweepVerb implements Callable<Integer> {
 
   private int begin() {
     List<String> warnings = new ArrayList<>();
-    Experiment experiment = options.experiment(warnings::add);
+    Experiment experiment = options.experiment(warnings::add, this::fabric);
     List<PlannedRun> runs = new PointCommands(experiment).measuring();
     String file = experiment.fabric();
     String name = file == null ? "mininet" : fabric(file).name();
@@ -130,7 +130,14 @@ final class SweepVerb implements Callable<Integer> {
     try {
       ParseResult parsed = CommandTree.forCall(console, arguments).parseArgs(arguments);
       if (parsed.asCommandLineList().getLast().getCommand() instanceof SweepVerb first) {
-        return first.options.experiment(_ -> {});
+        return first.options.experiment(
+            _ -> {},
+            name ->
+                fabric(
+                    directory
+                        .plan()
+                        .inputs()
+                        .copy(SweepInputs.Kind.FABRIC, name, directory.place())));
       }
     } catch (ParameterException e) {
       problem = UsageError.line(e);

@@ -2,26 +2,32 @@ package io.quorate.cli;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.base.file.TextFile;
-import io.quorate.fabric.app.Application;
+import io.quorate.base.text.Printable;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.UserClass;
 import io.quorate.fabric.run.RunDirectory;
-import io.quorate.fabric.server.ServiceSource;
+import io.quorate.fabric.server.UserClasses;
 import io.quorate.testkit.origin.TestCall;
+import io.quorate.testkit.origin.TrialCode;
 import io.quorate.testkit.origin.TrialOrigin;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The {@code --class-path} option, which gives a trial's saved run its code back. */
+/** The {@code --class-path} option, which gives a saved run its code back, or other code. */
 final class TrialClasses {
 
   static final String OPTION = "--class-path";
   static final String DESCRIPTION =
-      "For a trial's run: the jars and directories with the test and its classes,"
-          + " separated by colons. Quorate runs the test until it reaches the trial.";
+      "Jars and directories, separated by colons, in place of the classes that the run has saved."
+          + " For a trial's run: the test and its classes; Quorate runs the test until it reaches the trial.";
 
   /** A trial's directory is named after its class, method and seed. */
   private static final Pattern SAVED =
@@ -30,10 +36,29 @@ final class TrialClasses {
   @Option(names = OPTION, paramLabel = "PATH", description = DESCRIPTION)
   private @Nullable String classPath;
 
+  private final Console console;
+
+  TrialClasses(Console console) {
+    this.console = console;
+  }
+
+  /** Gives a saved fabric the class path, and says whose code will run. */
+  Fabric withClasses(Fabric saved) {
+    Fabric fabric =
+        classPath == null
+            ? saved
+            : saved.withClasses(each -> each.on(Path.of(""), List.of(classPath.split(":", 0))));
+    for (UserClass each : fabric.classes()) {
+      String path = each.path().stream().map(Path::toString).collect(Collectors.joining(":"));
+      console.complain(Printable.line("running the code of " + each.name() + " from " + path));
+    }
+    return fabric;
+  }
+
   /** Reads a simulated run of any kind; throws {@link BadFile} if it cannot be repeated here. */
   RunDirectory.Recorded read(Path run) {
-    if (classPath != null) {
-      return RunDirectory.read(run, application(run, classPath));
+    if (classPath != null && (isOfTrial(run) || !RunDirectory.namesClasses(run))) {
+      return code(run, classPath).read(run);
     }
     if (isOfTrial(run)) {
       throw BadFile.whole(
@@ -42,17 +67,19 @@ final class TrialClasses {
           "pass %s target/test-classes:target/classes, or run %s"
               .formatted(OPTION, origin(run).command()));
     }
-    return RunDirectory.read(run);
+    return RunDirectory.read(run, null, this::withClasses);
   }
 
   /** Calls the test that saved the run. What it prints goes to standard error. */
-  static Application application(Path run, String classPath) {
+  static TrialCode code(Path run, String classPath) {
     TrialOrigin origin = origin(run);
-    ClassLoader classes = ServiceSource.loader(OPTION + " " + classPath, classPath);
+    ClassLoader classes =
+        UserClasses.loader(
+            OPTION + " " + classPath, Stream.of(classPath.split(":", 0)).map(Path::of).toList());
     PrintStream out = System.out;
     System.setOut(System.err);
     try {
-      return TestCall.application(origin, classes);
+      return TestCall.code(origin, classes);
     } finally {
       System.setOut(out);
     }

@@ -9,6 +9,7 @@ import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,7 +84,7 @@ final class ExploreVerbTest {
   @Test
   void aViolationCanBeTracedButNotReplayed(@TempDir Path temp) {
     Path run =
-        Explorer.ofProtocol(new SearchScope(2, 0, 0, 0, 0, 0, 0), Deaf::new, List.of())
+        Explorer.ofProtocol(new SearchScope(2, 0, 0, 0, 0, 0, 0), Deaf::new, List.of(), Map.of())
             .run(true, Budget.unlimitedTime(), _ -> {})
             .save(temp.resolve("run"));
 

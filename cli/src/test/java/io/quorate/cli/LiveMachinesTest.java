@@ -136,7 +136,7 @@ final class LiveMachinesTest {
     assertThat(root.resolve("run/live.json"))
         .content()
         .contains("\"answers-per-second\":", "\"latency-ns\":");
-    assertThat(LiveRunDirectory.replay(root.resolve("run")))
+    assertThat(LiveRunDirectory.replay(root.resolve("run"), same -> same))
         .satisfies(replayed -> {
           assertThat(replayed.isFine()).isTrue();
           assertThat(replayed.instances())

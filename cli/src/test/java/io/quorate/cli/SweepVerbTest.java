@@ -388,7 +388,7 @@ final class SweepVerbTest {
           --warm-up 1s                      | --warm-up
           --live --mininet                  | cannot be combined
           --mininet                         | leave the file out
-          --live --protocol a.jar:A         | runs only in the simulator
+          --live --protocol a.jar:A         | needs service hosts
           --set clients=4                   | write --workload kv:clients=4
           --vary paxos.members=3,1          | paxos.members=1: conflicts with
           --curve fast                      | is not of the form NAME=OPTIONS

@@ -70,7 +70,7 @@ public final class LeaderPaxos implements OrderingProtocol {
       case END -> learnBelow(message.end());
       case ASK -> node.send(from, frame(Kind.ENTRY, slot, log.get(slot)));
       case ENTRY -> log.put(slot, message.request());
-      case REFUSAL -> throw new IllegalArgumentException("no follower refuses the only leader");
+      default -> throw new IllegalArgumentException("no follower refuses the only leader");
     }
   }
 
@@ -120,5 +120,10 @@ public final class LeaderPaxos implements OrderingProtocol {
   @Override
   public String describe(byte[] frame) {
     return Message.describe(frame);
+  }
+
+  @Override
+  public long slot(byte[] frame) {
+    return Message.slot(frame);
   }
 }

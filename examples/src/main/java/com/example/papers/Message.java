@@ -1,5 +1,6 @@
 package com.example.papers;
 
+import io.quorate.spi.Traceable;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -25,7 +26,11 @@ record Message(Kind kind, int slot, int end, byte[] request) {
     /** The slot's final content. */
     ENTRY,
     /** The sender lacks the slot too, and will ignore a late proposal for it. */
-    REFUSAL
+    REFUSAL,
+    /** A client's request, on its way to the head of a chain. */
+    WRITE,
+    /** The number of a read, on its way to the tail. */
+    READ
   }
 
   static Message of(byte[] frame) {
@@ -53,6 +58,17 @@ record Message(Kind kind, int slot, int end, byte[] request) {
 
   static String describe(byte[] frame) {
     Message message = of(frame);
-    return message.kind + " " + (message.kind == Kind.END ? message.end : message.slot);
+    return switch (message.kind) {
+      case WRITE, READ -> message.kind.name();
+      default -> message.kind + " " + (message.kind == Kind.END ? message.end : message.slot);
+    };
+  }
+
+  /** The slot that a frame is about. */
+  static long slot(byte[] frame) {
+    return switch (Kind.values()[frame[0]]) {
+      case END, WRITE, READ -> Traceable.NO_SLOT;
+      default -> ByteBuffer.wrap(frame).getInt(1);
+    };
   }
 }

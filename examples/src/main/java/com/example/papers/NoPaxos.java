@@ -76,7 +76,7 @@ public final class NoPaxos implements OrderingProtocol {
       case ASK -> answer(from, slot);
       case ENTRY -> log.put(slot, message.request());
       case REFUSAL -> countRefusal(from, slot);
-      case VOTE -> throw new IllegalArgumentException("NOPaxos has no votes");
+      default -> throw new IllegalArgumentException("NOPaxos has no votes");
     }
   }
 
@@ -119,5 +119,10 @@ public final class NoPaxos implements OrderingProtocol {
   @Override
   public String describe(byte[] frame) {
     return Message.describe(frame);
+  }
+
+  @Override
+  public long slot(byte[] frame) {
+    return Message.slot(frame);
   }
 }

@@ -70,7 +70,7 @@ public final class P4xos implements OrderingProtocol {
       case VOTE -> count(from, message);
       case END -> log.expect(message.end());
       case ASK -> propose(message.slot());
-      case ENTRY, REFUSAL -> throw new IllegalArgumentException("P4xos learns only by votes");
+      default -> throw new IllegalArgumentException("P4xos learns only by votes");
     }
   }
 
@@ -101,5 +101,10 @@ public final class P4xos implements OrderingProtocol {
   @Override
   public String describe(byte[] frame) {
     return Message.describe(frame);
+  }
+
+  @Override
+  public long slot(byte[] frame) {
+    return Message.slot(frame);
   }
 }

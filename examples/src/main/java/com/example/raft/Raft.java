@@ -6,6 +6,7 @@ import io.quorate.spi.ProtocolNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -457,7 +458,7 @@ public final class Raft implements OrderingProtocol {
 
   private void follow(int member) {
     leader = member;
-    node.follow(member);
+    node.follow(member, storage.term());
   }
 
   private IntStream others() {
@@ -478,6 +479,16 @@ public final class Raft implements OrderingProtocol {
   @Override
   public String describeRecord(byte[] record) {
     return Storage.describe(record);
+  }
+
+  /** The term that this member leads; 0 if none. */
+  public int ledTerm() {
+    return role == Role.LEADER ? storage.term() : 0;
+  }
+
+  /** An invariant over each member's {@link #ledTerm}. */
+  public static boolean haveOneLeaderEach(List<Integer> terms) {
+    return terms.stream().allMatch(each -> each == 0 || Collections.frequency(terms, each) == 1);
   }
 
   @Override

@@ -64,7 +64,7 @@ class JGroupsRaftMember extends Protocol implements OrderingProtocol, StateMachi
     }
     raft.work();
     if (from != node.id() && address(from).equals(raft.leader())) {
-      node.follow(from);
+      node.follow(from, raft.currentTerm());
       ticksLeft = timeout();
     }
   }
@@ -179,7 +179,7 @@ class JGroupsRaftMember extends Protocol implements OrderingProtocol, StateMachi
 
     void timeOut() {
       if (raft.isLeader()) {
-        node.follow(node.id());
+        node.follow(node.id(), raft.currentTerm());
         sendLeaderElectedMessage(raft.leader(), raft.currentTerm());
       } else {
         term = raft.createNewTerm();

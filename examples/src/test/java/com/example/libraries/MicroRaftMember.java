@@ -96,8 +96,9 @@ class MicroRaftMember
   }
 
   private void follow(RaftNodeReport report) {
-    if (report.getReason() == ROLE_CHANGE && report.getTerm().getLeaderEndpoint() != null) {
-      node.follow((Integer) report.getTerm().getLeaderEndpoint().getId());
+    if (report.getReason() == ROLE_CHANGE
+        && report.getTerm().getLeaderEndpoint() instanceof Peer p) {
+      node.follow(p.getId(), report.getTerm().getTerm());
     }
   }
 

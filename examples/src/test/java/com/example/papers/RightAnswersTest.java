@@ -8,9 +8,6 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricSetting;
-import io.quorate.fabric.app.Application;
-import io.quorate.fabric.app.OwnProtocol;
-import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.measure.Measurement;
@@ -20,6 +17,7 @@ import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.sim.NodeWork;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.testkit.Trial;
@@ -114,13 +112,12 @@ final class RightAnswersTest {
   private record Ran(RunResult result, Measurement measured) {}
 
   private static Ran run(SetUp setUp, long clients) {
-    Application application =
+    Fabric fabric =
         setUp.protocol == null
-            ? Protocol.KEY_VALUE
-            : new OwnProtocol(Protocol.KEY_VALUE, setUp.protocol, "");
+            ? setUp.fabric
+            : setUp.fabric.withCode(new ProtocolCode(setUp.protocol), null);
     Workload load = Workload.parse("kv:reads=0,keys=1000,think=0,clients=" + clients);
-    Scenario scenario =
-        new Scenario(setUp.fabric, load, FaultSchedule.NONE, 1, 40_000_000, application);
+    Scenario scenario = new Scenario(fabric, load, FaultSchedule.NONE, 1, 40_000_000);
     RunResult result =
         Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.unlimitedTime())
             .withWarmUp(scenario, Duration.ofMillis(15));

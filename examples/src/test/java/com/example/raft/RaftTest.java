@@ -51,6 +51,19 @@ final class RaftTest {
     assertThat(trial(Raft::new).runs(Rounds.of(100)).check().answered()).isPositive();
   }
 
+  @Tag("slow")
+  @Test
+  void theManualsInvariantHoldsUnlessAVoteIsForgotten() {
+    String title = "one leader in a term";
+    Trial right = trial(Raft::new).invariant(title, Raft::ledTerm, Raft::haveOneLeaderEach);
+    Trial wrong =
+        trial(() -> new Raft(Mistake.VOTE_NOT_SAVED))
+            .invariant(title, Raft::ledTerm, Raft::haveOneLeaderEach);
+
+    assertThat(right.runs(2).check().answered()).isPositive();
+    assertThatThrownBy(wrong.shrinking(Duration.ZERO)::check).hasMessageContaining(title);
+  }
+
   @Tag("long")
   @Test
   void aScheduleFindsEachOfRaftsLeaders() {

@@ -8,25 +8,21 @@ import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.TopologyChange;
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fastpath.FastPathCounts;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.report.LostFrames;
-import io.quorate.fabric.switchcontrol.SwitchInstance;
+import io.quorate.fabric.switchcontrol.MemberFactory;
 import io.quorate.fabric.switchprogram.Directory;
-import io.quorate.fabric.switchprogram.MemberProgram;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.fabric.switchprogram.ProtocolGroup;
-import io.quorate.fabric.switchprogram.ProtocolProcess;
-import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.hosts.driver.HostSetup;
 import io.quorate.paxos.Durability;
-import io.quorate.paxos.machine.KeyValueMachine;
-import io.quorate.paxos.machine.StateMachine;
 import io.quorate.spi.Feature;
-import io.quorate.spi.OrderingProtocol;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -37,7 +33,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +45,6 @@ public final class SimulatedFabric {
   private final Simulator simulator;
   private final SeededRandom random;
   private Fabric fabric;
-  private final Supplier<StateMachine> machines;
-  private final @Nullable Supplier<? extends OrderingProtocol> protocols;
   private final SimulatedKeeper.Settings hostSettings;
   private final SwitchControl control;
 
@@ -70,12 +63,9 @@ public final class SimulatedFabric {
   private final List<GroupOperator> operators = new ArrayList<>();
 
   /** By service index. */
-  private final List<Directory> directories = new ArrayList<>();
+  private final List<MemberFactory> factories = new ArrayList<>();
 
-  /** By service index; empty for Paxos. */
-  private final List<ProtocolGroup> protocolGroups = new ArrayList<>();
-
-  /** By service index; empty unless a user's protocol has reads. */
+  /** By service index; empty unless a user's protocol has reads, in a campaign. */
   private final List<ProtocolReaders> readers = new ArrayList<>();
 
   /**
@@ -83,8 +73,7 @@ public final class SimulatedFabric {
    *
    * @param random the run's generator; every component splits its own from it
    * @param watchers for each service, in their order
-   * @param machines makes the state machines of replicas that have one
-   * @param protocols makes what members run in place of replicas; null for Paxos
+   * @param application what the servers, or the replicas' state machines, run
    * @param apps the controller of the pipeline; null for one that throws when an app fails
    * @param options of all switches' processes
    * @throws io.quorate.base.file.BadFile if a flow in the fabric file is wrong
@@ -94,26 +83,17 @@ public final class SimulatedFabric {
       SeededRandom random,
       Fabric fabric,
       List<? extends SwitchWatcher> watchers,
-      Supplier<StateMachine> machines,
-      @Nullable Supplier<? extends OrderingProtocol> protocols,
+      Application application,
       SimulatedKeeper.Settings hostSettings,
       @Nullable SimulatedController apps,
       ProcessOptions options) {
     this.hostSettings = hostSettings;
-    this.machines = machines;
-    this.protocols = protocols;
     this.simulator = simulator;
     this.random = random;
     this.fabric = fabric;
     ControlPlane plane = new ControlPlane(simulator, fabric);
     this.plane = plane;
-    Set<Feature> features = protocols == null ? Collections.emptySet() : protocols.get().features();
-    if (protocols != null) {
-      fabric
-          .services()
-          .forEach(each -> protocolGroups.add(new ProtocolGroup(features, each.group().initial())));
-    }
-    if (features.contains(Feature.CHANGES)) {
+    if (ProtocolCode.features(fabric).contains(Feature.CHANGES)) {
       plane.includeStandby();
     }
     this.control =
@@ -121,18 +101,14 @@ public final class SimulatedFabric {
             ? plane
             : new CombinedControl(plane, apps == null ? appController() : apps);
     List<Fabric> serviceFabrics = fabric.perService();
-    serviceFabrics.forEach(each -> directories.add(new Directory(each)));
+    for (Fabric each : serviceFabrics) {
+      factories.add(new MemberFactory(each, factories.size(), random, application::machine));
+    }
     for (Switch each : fabric.switches()) {
       List<SimulatedInstance.Assignment> assignments = new ArrayList<>();
       for (int serviceIndex = 0; serviceIndex < serviceFabrics.size(); serviceIndex++) {
         assignments.add(
-            assignment(
-                each,
-                serviceIndex,
-                serviceFabrics.get(serviceIndex),
-                directories.get(serviceIndex),
-                watchers.get(serviceIndex),
-                options));
+            assignment(each, serviceIndex, application, watchers.get(serviceIndex), options));
       }
       SwitchNode node =
           new SwitchNode(
@@ -148,22 +124,17 @@ public final class SimulatedFabric {
       PaxosGroup group = serviceFabrics.get(serviceIndex).group();
       List<SimulatedInstance> members = members(serviceIndex);
       SwitchWatcher watcher = watchers.get(serviceIndex);
+      ProtocolGroup protocol = factories.get(serviceIndex).protocol();
       operators.add(
-          features.contains(Feature.CHANGES)
-              ? new ProtocolOperator(
-                  simulator, group, protocolGroups.get(serviceIndex), members, watcher)
+          protocol != null && protocol.has(Feature.CHANGES)
+              ? new ProtocolOperator(simulator, group, protocol, members, watcher)
               : new SimulatedOperator(simulator, group, members, watcher));
-      if (features.contains(Feature.READS)) {
-        readers.add(new ProtocolReaders(simulator, random.split("reads/" + serviceIndex), members));
-      }
     }
   }
 
   /** Builds a plain network, whose tables the controller fills. */
   public SimulatedFabric(
       Simulator simulator, SeededRandom random, Fabric fabric, SimulatedController controller) {
-    this.machines = KeyValueMachine::new;
-    this.protocols = null;
     this.hostSettings = SimulatedKeeper.Settings.DEFAULT;
     this.simulator = simulator;
     this.random = random;
@@ -203,30 +174,16 @@ public final class SimulatedFabric {
   private SimulatedInstance.Assignment assignment(
       Switch at,
       int serviceIndex,
-      Fabric serviceFabric,
-      Directory directory,
+      Application application,
       SwitchWatcher watcher,
       ProcessOptions options) {
     String name = at.name();
-    int node = serviceFabric.group().node(name);
-    ReplicaFactory replicas = new ReplicaFactory(serviceFabric, serviceIndex, random, machines);
-    SimulatedDisk disk = disk(name, serviceIndex, serviceFabric, node);
-    MemberProgram.Factory protocol =
-        disk == null || protocols == null
-            ? null
-            : protocol(
-                protocols,
-                protocolGroups.get(serviceIndex),
-                name,
-                serviceFabric,
-                replicas.valueBytesMax(),
-                disk);
-    int valueBytesMax =
-        replicas.valueBytesMax() - (protocols == null ? 0 : ProtocolProcess.ROOM_BYTES);
     return new SimulatedInstance.Assignment(
         serviceIndex,
-        new SwitchInstance.Setup(
-            directory, at, replicas, protocol, valueBytesMax, disk, hostSetup(name)),
+        factories
+            .get(serviceIndex)
+            .setup(
+                at, disk(name, serviceIndex), hostSetup(name), application == Protocol.KEY_VALUE),
         watcher,
         options.mayLoadProgram(random.split("switch/" + name + "/kernel")),
         new SimulatedFastPath.Disturbance(
@@ -244,48 +201,11 @@ public final class SimulatedFabric {
         () -> Objects.requireNonNull(switches.get(switchName)).wake());
   }
 
-  private MemberProgram.Factory protocol(
-      Supplier<? extends OrderingProtocol> made,
-      ProtocolGroup shared,
-      String name,
-      Fabric serviceFabric,
-      int frameBytesMax,
-      SimulatedDisk disk) {
-    PaxosGroup group = serviceFabric.group();
-    SeededRandom own = random.split("switch/" + name + "/protocol");
-    ProtocolProcess.Place at =
-        new ProtocolProcess.Place(
-            group.id(),
-            group.node(name),
-            group.members().size(),
-            group.node(group.leader()),
-            serviceFabric.hosts().stream()
-                .filter(serviceFabric::serves)
-                .map(each -> group.node(each.attachedTo()))
-                .toList(),
-            frameBytesMax);
-    return (host, counters, registers, delivery) ->
-        new ProtocolProcess(
-            at,
-            shared,
-            made,
-            disk,
-            simulator::nowNs,
-            () -> new SeededRandom(own.nextLong()),
-            host,
-            counters,
-            registers,
-            Objects.requireNonNull(delivery, "a protocol needs service hosts"));
-  }
-
-  private @Nullable SimulatedDisk disk(
-      String name, int serviceIndex, Fabric serviceFabric, int node) {
-    boolean durable = protocols != null || serviceFabric.group().durability() == Durability.DURABLE;
-    return durable && node > 0
+  private @Nullable SimulatedDisk disk(String name, int serviceIndex) {
+    PaxosGroup group = directory(serviceIndex).fabric().group();
+    return group.durability() == Durability.DURABLE && group.node(name) > 0
         ? new SimulatedDisk(
-            simulator,
-            serviceFabric.group().disk(),
-            random.split("switch/" + name + "/disk/" + serviceIndex))
+            simulator, group.disk(), random.split("switch/" + name + "/disk/" + serviceIndex))
         : null;
   }
 
@@ -331,9 +251,17 @@ public final class SimulatedFabric {
     readers.forEach(ProtocolReaders::start);
   }
 
-  /** Turns on the delays that no file names. While the condition holds, fast paths race too. */
+  /**
+   * Turns on the delays and the reads that no file names. While the condition holds, fast paths
+   * race too.
+   */
   public void disturb(BooleanSupplier condition) {
     races = condition;
+    for (int index = 0; index < factories.size(); index++) {
+      if (ProtocolCode.features(fabric).contains(Feature.READS)) {
+        readers.add(new ProtocolReaders(simulator, random.split("reads/" + index), members(index)));
+      }
+    }
   }
 
   /** The sum over all switches and services. */
@@ -466,7 +394,7 @@ public final class SimulatedFabric {
 
   /** The directory of a service, which all its switches and clients share. */
   public Directory directory(int serviceIndex) {
-    return directories.get(serviceIndex);
+    return factories.get(serviceIndex).directory();
   }
 
   public Fabric description() {

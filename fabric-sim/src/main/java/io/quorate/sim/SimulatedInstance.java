@@ -7,6 +7,7 @@ import io.quorate.fabric.fastpath.FastPathCounts;
 import io.quorate.fabric.fastpath.JournalEntry.Fate;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
+import io.quorate.fabric.switchprogram.ClientReads;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
@@ -204,8 +205,12 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
         == Service.Delivery.STATE_MACHINE;
   }
 
-  /** The requests that the member's state machine has run, in all starts. */
+  /** The requests that the member has answered itself, in all starts. */
   long executions() {
+    ProtocolProcess own = logic.protocol();
+    if (own != null) {
+      return own.readsServed();
+    }
     return hasMachine() ? executed + counted(Counters::readsAnswered) : 0;
   }
 
@@ -297,7 +302,6 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     HostSetup hosts = setup.hosts();
     boolean isDeterministic = hosts != null && hosts.deterministic() != null;
     if (assignment.mayLoadProgram()
-        && setup.protocol() == null
         && SwitchInstance.mayUseFastPath(fabric, name(), !isDeterministic)
         && SwitchInstance.fastPathObstacle(fabric, !isDeterministic).isEmpty()) {
       ByteBuffer memory = programMemory == null ? SimulatedFastPath.newMemory() : programMemory;
@@ -347,10 +351,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   /** Gives a user's protocol a read. */
   void read(long read) {
-    act(() -> {
-      watcher.readAsked(this, read);
-      Objects.requireNonNull(logic.protocol()).read(read);
-    });
+    act(() -> Objects.requireNonNull(logic.protocol()).read(read));
   }
 
   void reportReadsTo(ProtocolReaders receiver) {
@@ -500,13 +501,20 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   }
 
   @Override
-  public void readAnswered(long read, long nextSlot) {
-    watcher.readAnswered(this, read, nextSlot);
-    Objects.requireNonNull(readers).answered(read);
+  public void readAsked(long read) {
+    watcher.readAsked(this, read);
   }
 
   @Override
-  public void sendsInParts(Message.Accept first, byte[] message) {
+  public void readAnswered(long read, long nextSlot) {
+    watcher.readAnswered(this, read, nextSlot);
+    if (readers != null && ClientReads.originOf(read) == 0) {
+      readers.answered(read);
+    }
+  }
+
+  @Override
+  public void sendsInParts(Message.Custom first, byte[] message) {
     watcher.sendsInParts(this, first, message);
   }
 

@@ -91,7 +91,7 @@ public interface SwitchWatcher {
   default void readAnswered(SimulatedInstance at, long read, long nextSlot) {}
 
   /** A member of a user's protocol is about to send the first part of a long message. */
-  default void sendsInParts(SimulatedInstance at, Message.Accept first, byte[] message) {}
+  default void sendsInParts(SimulatedInstance at, Message.Custom first, byte[] message) {}
 
   /** The switch now points its client flows to this node; 0 = to nobody. */
   void leaderChanged(SimulatedInstance at, int leader, Ballot ballot);

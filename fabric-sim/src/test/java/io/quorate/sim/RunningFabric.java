@@ -5,6 +5,7 @@ import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -15,7 +16,6 @@ import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
-import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.message.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -57,8 +57,7 @@ final class RunningFabric implements SwitchWatcher {
             new SeededRandom(11),
             description,
             Collections.nCopies(description.services().size(), this),
-            KeyValueMachine::new,
-            null,
+            Protocol.KEY_VALUE,
             SimulatedKeeper.Settings.DEFAULT,
             null,
             ProcessOptions.PLAIN);

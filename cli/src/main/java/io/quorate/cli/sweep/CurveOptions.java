@@ -81,9 +81,9 @@ public record CurveOptions(
   }
 
   /** The curve of a value of {@code --baseline} or {@code --protocol}. */
-  public static CurveOptions ofBaseline(String value) {
+  public static CurveOptions ofBaseline(String value, String protocol) {
     return new CurveOptions(
-        Variable.USUAL_BASELINES.label(value),
+        Variable.USUAL_BASELINES.label(value).replaceFirst("^Paxos ", protocol + " "),
         List.of(value.contains(":") ? "--protocol" : "--baseline", value),
         null,
         null,

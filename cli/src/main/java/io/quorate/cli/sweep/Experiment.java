@@ -28,6 +28,9 @@ public record Experiment(
     @Nullable String faults,
     Times times) {
 
+  /** The driver option with which all curves are handled by processes alone. */
+  public static final String NO_FAST_PATH = "--no-fast-path";
+
   /** The times of each run. Null stands for the run's own default. */
   public record Times(long durationNs, @Nullable Long warmUpNs, @Nullable Long intervalNs) {}
 
@@ -64,6 +67,10 @@ public record Experiment(
 
   private String method() {
     String runs = seeds.size() == 1 ? "One run" : "Medians of " + seeds.size() + " runs";
-    return "%s of %s.".formatted(runs, Units.time(times.durationNs()));
+    return "%s of %s.%s"
+        .formatted(
+            runs,
+            Units.time(times.durationNs()),
+            driverOptions.contains(NO_FAST_PATH) ? " No curve has the fast path." : "");
   }
 }

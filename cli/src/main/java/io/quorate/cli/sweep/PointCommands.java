@@ -205,9 +205,6 @@ public final class PointCommands {
     }
     experiment.changes().forEach(each -> add(words, "--set", each));
     words.addAll(curve.setUp());
-    if (words.contains(PROTOCOL) && driver != Driver.SIMULATOR) {
-      throw BadFile.whole(PROTOCOL, "runs only in the simulator", "leave out --" + driver.word());
-    }
     point.values().entrySet().stream()
         .filter(each -> isFabricKey(each.getKey()))
         .forEach(each -> add(words, "--set", each.toString()));

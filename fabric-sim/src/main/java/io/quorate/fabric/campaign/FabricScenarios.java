@@ -112,7 +112,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
    * True if the fabric has durable groups with service hosts, and the clients speak kv or redis.
    */
   public boolean canLast() {
-    return LastingService.suits(fabric, application);
+    return fabric.ownProtocol() == null && LastingService.suits(fabric, application);
   }
 
   /**
@@ -140,6 +140,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
       return new SeedRun(Disturbed.of(withClock(Knobs.withServers(SickMinority.of(calm)))), null);
     }
     if (isDrawn(seed, "whether refusing", REFUSING_ONE_IN)
+        && fabric.ownProtocol() == null
         && RefusingHost.suits(fabric, application, durationNs)) {
       return new SeedRun(refusing(seed), null);
     }
@@ -154,7 +155,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   }
 
   private boolean hasSickMinority(long seed) {
-    return application.protocol() == null && isDrawn(seed, "whether a minority", MINORITY_ONE_IN);
+    return fabric.ownProtocol() == null && isDrawn(seed, "whether a minority", MINORITY_ONE_IN);
   }
 
   /** True for one in so many of the seeds that are no pilots. */
@@ -204,7 +205,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   }
 
   private Rehearsal rehearse(long seed, Coverage coverage) {
-    if (application.protocol() == null) {
+    if (fabric.ownProtocol() == null) {
       Scenario calm =
           Knobs.tight(fabric, workload, seed, Math.ceilDiv(durationNs, PAXOS_SHARE), application);
       return Nemesis.rehearse(withClock(calm), TACTICS_MOST, coverage);

@@ -9,7 +9,6 @@ import io.quorate.fabric.Reads;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
-import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -136,7 +135,7 @@ public final class Knobs {
    * @param durationNs how long the longest run may be; most are much shorter
    */
   public static Scenario drawn(Fabric fabric, Workload workload, long seed, long durationNs) {
-    return drawn(fabric, workload, seed, durationNs, ProvidedStore.orProtocol(fabric, workload));
+    return drawn(fabric, workload, seed, durationNs, Application.of(fabric, workload));
   }
 
   /** As above, with any application. */
@@ -149,7 +148,7 @@ public final class Knobs {
         knobs.pace(
             fabric, workload, application instanceof RealServer real ? real.processesMin() : 1);
     long lengthNs = knobs.lengthNs(durationNs);
-    FaultSchedule faults = Swarm.drawFor(application, turned, random.split("faults"), lengthNs);
+    FaultSchedule faults = Swarm.drawFor(turned, random.split("faults"), lengthNs);
     Scenario drawn = new Scenario(turned, paced, faults, seed, lengthNs, application);
     return Disturbed.of(withServers(knobs.withDatagrams(drawn, workload)));
   }
@@ -177,6 +176,7 @@ public final class Knobs {
           : drawn;
     }
     if (!hasHosts
+        || drawn.fabric().ownProtocol() != null
         || !written.equals(Workload.DEFAULT)
         || drawn.application() != Protocol.KEY_VALUE) {
       return drawn;

@@ -56,8 +56,7 @@ final class LastingService {
     SeededRandom random = new SeededRandom(calm.seed()).split("lasting");
     List<TimedFault> faults = new ArrayList<>();
     if (random.nextBoolean()) {
-      faults.addAll(
-          Swarm.drawFor(calm.application(), calm.fabric(), random, calm.durationNs()).faults());
+      faults.addAll(Swarm.drawFor(calm.fabric(), random, calm.durationNs()).faults());
     }
     for (int left = 1 + random.nextInt(POWER_CUTS_MAX); left > 0; left--) {
       long atNs = random.nextLong(calm.durationNs());

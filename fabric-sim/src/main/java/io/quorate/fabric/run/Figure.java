@@ -30,6 +30,7 @@ public enum Figure {
   CANDIDACIES("candidacies"),
   /** Elections won because the leader before had handed over. */
   HAND_OVERS("leadership hand-overs"),
+  LEADERS_WITHOUT_TERM("members that compete for a switch without a term"),
   /** Times that a leader began to hand over and went on leading. */
   HAND_OVERS_GIVEN_UP("hand-overs given up"),
   /** Pre-votes held because the link to the leader had gone down. */

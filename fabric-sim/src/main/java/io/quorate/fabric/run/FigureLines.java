@@ -114,7 +114,15 @@ public final class FigureLines {
             .when(has(Figure.HOSTS_GIVEN_UP)),
         Line.each(Label.DROPPED, losses()),
         line(Label.CONFIGURATION, changes).when(has(Figure.CHANGES_ASKED)),
-        line(Label.ELECTIONS, "{elections} won; {faults fault}"),
+        line(
+            Label.ELECTIONS,
+            scenario.fabric().ownProtocol() == null || has(Figure.ELECTIONS)
+                ? "{elections} won; {faults fault}"
+                : "none with a term; {faults fault}"),
+        line(
+                Label.WARNING,
+                "{leaders-without-term} members lead without a term, so the one with the highest id gets all requests of the switches that are no members")
+            .when(has(Figure.LEADERS_WITHOUT_TERM)),
         disks(result::count).when(has(Figure.SYNCS)),
         troubles(Label.NEEDS_HELP));
   }

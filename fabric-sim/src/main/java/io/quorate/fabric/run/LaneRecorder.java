@@ -9,11 +9,13 @@ import io.quorate.sim.Lane;
 import io.quorate.sim.Simulator;
 import io.quorate.sim.Tap;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the frames of one lane to the digest and the capture.
  *
+ * @param comments gives a frame's comment; null leaves the frame out of the capture
  * @param index of the lane in the fabric
  * @param fromInterface the capture's number for the sending port
  * @param toInterface the capture's number for the receiving port
@@ -22,6 +24,7 @@ record LaneRecorder(
     Simulator simulator,
     TraceDigest digest,
     @Nullable PcapngWriter capture,
+    Function<byte[], @Nullable String> comments,
     int index,
     int fromInterface,
     int toInterface)
@@ -29,9 +32,13 @@ record LaneRecorder(
 
   /** Records both directions of every cable. */
   static void attach(
-      List<Cable> cables, Simulator simulator, TraceDigest digest, @Nullable PcapngWriter capture) {
+      List<Cable> cables,
+      Simulator simulator,
+      TraceDigest digest,
+      @Nullable PcapngWriter capture,
+      Function<byte[], @Nullable String> comments) {
     for (int i = 0; i < cables.size(); i++) {
-      attach(cables.get(i), i, simulator, digest, capture);
+      attach(cables.get(i), i, simulator, digest, capture, comments);
     }
   }
 
@@ -41,11 +48,16 @@ record LaneRecorder(
       int number,
       Simulator simulator,
       TraceDigest digest,
-      @Nullable PcapngWriter capture) {
+      @Nullable PcapngWriter capture,
+      Function<byte[], @Nullable String> comments) {
     int a = addPort(capture, cable.forth());
     int b = addPort(capture, cable.back());
-    cable.forth().addWatcher(new LaneRecorder(simulator, digest, capture, 2 * number, a, b));
-    cable.back().addWatcher(new LaneRecorder(simulator, digest, capture, 2 * number + 1, b, a));
+    cable
+        .forth()
+        .addWatcher(new LaneRecorder(simulator, digest, capture, comments, 2 * number, a, b));
+    cable
+        .back()
+        .addWatcher(new LaneRecorder(simulator, digest, capture, comments, 2 * number + 1, b, a));
   }
 
   private static int addPort(@Nullable PcapngWriter capture, Lane out) {
@@ -59,34 +71,26 @@ record LaneRecorder(
 
   @Override
   public void sent(Lane lane, byte[] frame) {
-    if (capture != null) {
-      capture.frame(fromInterface, simulator.nowNs(), PcapngWriter.Direction.OUTBOUND, frame, "");
-    }
+    write(fromInterface, PcapngWriter.Direction.OUTBOUND, frame, "");
   }
 
   @Override
   public void delivered(Lane lane, byte[] frame, int alterations) {
     digest.add(RecordKind.RECEIVED, index, simulator.nowNs(), alterations, frame);
-    if (capture != null) {
-      capture.frame(
-          toInterface,
-          simulator.nowNs(),
-          PcapngWriter.Direction.INBOUND,
-          frame,
-          describe(alterations));
-    }
+    write(toInterface, PcapngWriter.Direction.INBOUND, frame, describe(alterations));
   }
 
   @Override
   public void dropped(Lane lane, byte[] frame, DropReason reason) {
     digest.add(RecordKind.DROPPED, index, simulator.nowNs(), reason.code());
-    if (capture != null) {
-      capture.frame(
-          fromInterface,
-          simulator.nowNs(),
-          PcapngWriter.Direction.OUTBOUND,
-          frame,
-          "lost: " + reason.text());
+    write(fromInterface, PcapngWriter.Direction.OUTBOUND, frame, "lost: " + reason.text());
+  }
+
+  private void write(int port, PcapngWriter.Direction direction, byte[] frame, String fate) {
+    String comment = capture == null ? null : comments.apply(frame);
+    if (capture != null && comment != null) {
+      String both = comment.isEmpty() || fate.isEmpty() ? comment + fate : fate + "; " + comment;
+      capture.frame(port, simulator.nowNs(), direction, frame, both);
     }
   }
 

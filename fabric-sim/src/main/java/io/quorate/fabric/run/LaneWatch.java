@@ -17,10 +17,8 @@ import io.quorate.sim.Lane;
 import io.quorate.sim.SimulatedInstance;
 import io.quorate.sim.SwitchNode;
 import io.quorate.sim.Tap;
-import io.quorate.spi.Traceable;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Passes the frames of one lane to the invariant observers and the timeline. */
 final class LaneWatch implements Tap {
@@ -30,7 +28,6 @@ final class LaneWatch implements Tap {
   private final Classifier classifier;
   private final List<Observer> observers;
   private final Map<Long, String> names;
-  private final @Nullable Traceable protocol;
 
   enum Edge {
     /** From a client into the fabric. */
@@ -44,21 +41,18 @@ final class LaneWatch implements Tap {
    * @param classifier tells which service a frame is about
    * @param observers of each service, in their order
    * @param names of members and hosts, by their MAC addresses
-   * @param protocol describes the members' frames; null for Paxos
    */
   LaneWatch(
       RunContext context,
       Edge edge,
       Classifier classifier,
       List<Observer> observers,
-      Map<Long, String> names,
-      @Nullable Traceable protocol) {
+      Map<Long, String> names) {
     this.context = context;
     this.edge = edge;
     this.classifier = classifier;
     this.observers = observers;
     this.names = names;
-    this.protocol = protocol;
   }
 
   @Override
@@ -141,7 +135,7 @@ final class LaneWatch implements Tap {
 
   /** Each message of a shared frame is an event of its own. */
   private void log(TraceEvent.Kind kind, Lane lane, byte[] frame, long sentNs, String comment) {
-    if (context.timeline.isOn()) {
+    if (context.timeline.isOn() && context.recordsFrames()) {
       Coalescer.split(
           frame,
           message ->
@@ -159,16 +153,13 @@ final class LaneWatch implements Tap {
       return;
     }
     Message message = read.envelope().message();
-    String type = EtherType.of(message).toString();
+    String type =
+        message instanceof Message.Custom
+            ? context.describe(frame)
+            : EtherType.of(message).toString();
     long slot = PaxosLabels.slot(message);
     String ballot = PaxosLabels.ballot(message);
     ServiceRun service = context.serviceRuns.get(classifier.serviceIndexOf(frame));
-    if (protocol != null && message instanceof Message.Accept wrapper) {
-      LongMessages.Label label = service.watch.longMessages.label(wrapper, protocol);
-      type = label.text();
-      slot = label.slot();
-      ballot = "";
-    }
     String from = names.getOrDefault(Ethernet.source(frame), "");
     String to = names.getOrDefault(Ethernet.destination(frame), "");
     String text = type.concat(beyond(next, frame, to));

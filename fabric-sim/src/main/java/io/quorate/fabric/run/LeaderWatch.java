@@ -5,13 +5,9 @@ import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Configuration;
 import io.quorate.sim.SimulatedInstance;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 
@@ -33,15 +29,6 @@ final class LeaderWatch {
    */
   private int latest;
 
-  /**
-   * The node that was most recently reported as a new leader. This identifies the current leader in
-   * a user's protocol, which has no ballots to compare.
-   */
-  private int lastNamed;
-
-  /** Maps each node to the node that it last reported as its leader. */
-  private final Map<Integer, Integer> named = new TreeMap<>();
-
   private long leadingBallot = Ballot.NONE;
 
   /**
@@ -59,10 +46,11 @@ final class LeaderWatch {
    *
    * @return true if it has been elected
    */
-  boolean changed(int node, int leader, Ballot ballot) {
-    noteNaming(node, leader);
-    if (leader == node && ballot.packed() > leadingBallot) {
-      stopped(leading);
+  boolean changed(int node, int leader, Ballot ballot, boolean isPaxos) {
+    // Without terms, several members may lead at once, and the last to say so counts.
+    boolean hasNoTerms = !isPaxos && ballot.round() == 0 && elections.isEmpty();
+    if (leader == node && (hasNoTerms ? node != leading : ballot.packed() > leadingBallot)) {
+      stopped(hasNoTerms ? 0 : leading);
       leading = node;
       latest = node;
       leadingBallot = ballot.packed();
@@ -75,18 +63,6 @@ final class LeaderWatch {
       elections.add(ballot);
     }
     return elected;
-  }
-
-  /**
-   * Records that {@code node} regards {@code leader} as the leader. A deposed leader's repeated
-   * claim to lead is ignored while the new leader has a follower.
-   */
-  private void noteNaming(int node, int leader) {
-    boolean isRepeated = Objects.equals(named.put(node, leader), leader);
-    boolean isClaimed = Objects.equals(named.get(leader), leader);
-    if (isClaimed && !(isRepeated && Collections.frequency(named.values(), lastNamed) > 1)) {
-      lastNamed = leader;
-    }
   }
 
   /** The node leads no more, if it was the one that did. */
@@ -107,8 +83,7 @@ final class LeaderWatch {
     List<String> followers = new ArrayList<>();
     for (SimulatedInstance each : members.stream().filter(SimulatedInstance::isUp).toList()) {
       if (each.claimsToLead()) {
-        int newest = each.protocol() == null ? latest : lastNamed;
-        leader = each.node() == newest ? each.name() : leader;
+        leader = each.node() == latest ? each.name() : leader;
       } else if (configuration.acceptors().contains(each.node())) {
         followers.add(each.name());
       }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.run;
 
+import io.quorate.fabric.switchprogram.Labels;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.fabric.trace.RecordedLabels;
@@ -126,6 +127,9 @@ final class MemberTrace {
 
   /** {@code to} is 0 for all members or a client. */
   void sent(int to, Message message) {
+    if (!context.recordsFrames()) {
+      return;
+    }
     noteElection(to, message);
     Replica replica = at.replica();
     if (replica != null && message instanceof Message.Reply) {
@@ -134,16 +138,15 @@ final class MemberTrace {
     String request = replica == null ? "" : context.requests.of(message);
     boolean toClient = message instanceof Message.Reply || message instanceof Message.Refusal;
     String receiver = to > 0 && to <= members.size() ? members.get(to - 1) : "";
-    LongMessages.Label label = label(message);
     act(
         new TraceEvent(
             context.simulator.nowNs(),
             at.name(),
             Kind.SEND,
             toClient ? TraceEvent.A_CLIENT : receiver,
-            label.slot(),
+            Math.max(TraceEvent.NO_SLOT, PaxosLabels.slot(message)),
             replica == null ? "" : PaxosLabels.ballot(message),
-            label.text().concat(suffix),
+            label(message).concat(suffix),
             new Detail(-1, at.name(), receiver, request, "", "")));
   }
 
@@ -154,18 +157,18 @@ final class MemberTrace {
     readsByLease = readsNow;
   }
 
-  private LongMessages.Label label(Message message) {
-    Replica replica = at.replica();
-    if (replica == null) {
-      LongMessages parts = context.serviceRuns.get(at.serviceIndex()).watch.longMessages;
-      return parts.label((Message.Accept) message, labels());
-    }
-    if (message instanceof Message.Reply) {
-      String text = PaxosLabels.describe(message, context.requests::describeResult);
-      return new LongMessages.Label(text, TraceEvent.NO_SLOT);
-    }
-    String text = Labels.text(() -> paxos.text(message));
-    return new LongMessages.Label(text, Math.max(TraceEvent.NO_SLOT, PaxosLabels.slot(message)));
+  private String label(Message message) {
+    return switch (message) {
+      case Message.Custom frame ->
+          context
+              .serviceRuns
+              .get(at.serviceIndex())
+              .watch
+              .longMessages
+              .label(at.node(), frame, labels());
+      case Message.Reply _ -> PaxosLabels.describe(message, context.requests::describeResult);
+      default -> Labels.text(() -> paxos.text(message));
+    };
   }
 
   private void noteElection(int to, Message message) {

@@ -40,7 +40,8 @@ final class NetworkRecorder implements Tap, FaultWatcher, ControllerListener {
     this.simulator = simulator;
     this.outputs = outputs;
     PcapngWriter capture = outputs.capture();
-    fabric.forEveryCable(cable -> LaneRecorder.attach(cable, cables++, simulator, digest, capture));
+    fabric.forEveryCable(
+        cable -> LaneRecorder.attach(cable, cables++, simulator, digest, capture, _ -> ""));
     this.faultInterface =
         capture == null ? 0 : capture.addTextInterface("faults", "faults that begin and end");
     controller.watch(this);

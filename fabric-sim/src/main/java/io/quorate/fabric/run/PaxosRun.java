@@ -4,6 +4,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.sim.NodeWork;
 import io.quorate.sim.ProtocolReaders;
 import io.quorate.sim.Simulator;
@@ -35,7 +36,11 @@ final class PaxosRun implements Simulation {
    */
   private static final long RECOVERY_FRAMES_MAX = 50_000;
 
+  /** So many frames of a user's protocol are recorded after the healing. */
+  private static final long RECORDED_FRAMES_MAX = 10_000;
+
   private final RunContext context;
+  private final boolean hasFeatures;
 
   /** Until the last answer, and so without the heartbeats of the later checks. */
   private List<NodeWork> work = List.of();
@@ -47,6 +52,7 @@ final class PaxosRun implements Simulation {
 
   PaxosRun(RunContext context) {
     this.context = context;
+    this.hasFeatures = !ProtocolCode.features(context.scenario.fabric()).isEmpty();
   }
 
   @Override
@@ -100,6 +106,7 @@ final class PaxosRun implements Simulation {
   public void recover(RunLoop loop) {
     long patienceNs = context.scenario.patienceNs();
     context.faults.healAll();
+    context.recordedFramesMax = context.counted(RunWatch::framesSent) + RECORDED_FRAMES_MAX;
     limitFrames();
     context.serviceRuns.forEach(ServiceRun::drain);
     context.fabric.readers().forEach(ProtocolReaders::drain);
@@ -231,7 +238,7 @@ final class PaxosRun implements Simulation {
         context.violated(lagging());
         return;
       }
-      if (!calm && context.scenario.application().protocol() != null) {
+      if (!calm && context.scenario.fabric().ownProtocol() != null) {
         repeatRequestsIfDue();
       }
       loop.runUntil(loop.nowNs() + SLICE_NS);
@@ -268,7 +275,7 @@ final class PaxosRun implements Simulation {
   }
 
   private void limitFrames() {
-    if (!context.scenario.application().features().isEmpty()) {
+    if (hasFeatures) {
       framesMax = context.counted(RunWatch::framesSent) + RECOVERY_FRAMES_MAX;
     }
   }

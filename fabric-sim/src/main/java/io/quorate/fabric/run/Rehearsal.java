@@ -39,7 +39,7 @@ public final class Rehearsal {
     this.run = new PaxosRun(context);
     this.steps =
         new StepRecorder(
-            scenario.fabric().group().members().size(), scenario.application().protocol() != null);
+            scenario.fabric().group().members().size(), scenario.fabric().ownProtocol() != null);
     context.serviceRuns.getFirst().watch.steps = steps;
     RunLoop.reportingExceptions(context::start, context::violated);
   }

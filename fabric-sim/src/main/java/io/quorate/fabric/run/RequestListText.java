@@ -8,7 +8,6 @@ import io.quorate.base.file.Units;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
-import io.quorate.fabric.app.OwnProtocol;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
@@ -97,7 +96,7 @@ final class RequestListText {
               store.isRequest(text) ? "" : "docs/files/workload.md lists them";
           case Protocol.DNS ->
               DnsZone.isQuery(text) ? "" : "write one like " + DnsZone.query(7, false);
-          case Protocol _, OwnProtocol _ ->
+          case Protocol _ ->
               KeyValueRequests.isCommand(text)
                   ? ""
                   : "write get K, put K V, append K V, cas K OLD NEW or del K";

@@ -27,9 +27,15 @@ import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.switchprogram.Classifier;
+import io.quorate.fabric.switchprogram.Labels;
+import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TraceDigest;
 import io.quorate.fabric.trace.TraceLog;
+import io.quorate.paxos.message.Envelope;
+import io.quorate.paxos.message.Message;
+import io.quorate.paxos.wire.Decoded;
 import io.quorate.sim.Cable;
 import io.quorate.sim.FabricNode;
 import io.quorate.sim.FaultInjection;
@@ -46,7 +52,6 @@ import io.quorate.sim.hosts.Setbacks;
 import io.quorate.sim.invariant.RecoverySilence;
 import io.quorate.sim.network.Network;
 import io.quorate.sim.real.RealCopies;
-import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.Traceable;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +60,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +114,9 @@ final class RunContext {
 
   private byte @Nullable [] wrongReply;
 
+  /** See {@link #recordsFrames}. */
+  long recordedFramesMax = Long.MAX_VALUE;
+
   /**
    * @throws io.quorate.base.file.BadFile if a flow in the fabric file is wrong
    */
@@ -121,8 +128,8 @@ final class RunContext {
         isPlain()
             ? new WallClocks(simulator, 0)
             : WallClocks.skewed(simulator, new SeededRandom(scenario.seed()).split("wall clocks"));
-    Supplier<? extends OrderingProtocol> protocols = scenario.application().protocol();
-    this.protocol = protocols == null ? null : new Labels(protocols.get());
+    ProtocolCode code = ProtocolCode.of(scenario.fabric());
+    this.protocol = code == null ? null : new Labels(code.members().get());
     this.timeline = outputs.timeline();
     this.requests = new RequestNames(timeline, scenario.application() instanceof RealServer);
     for (Fabric serviceFabric : scenario.fabric().perService()) {
@@ -137,8 +144,7 @@ final class RunContext {
                 random,
                 scenario.fabric(),
                 watches,
-                scenario.application()::machine,
-                protocols,
+                scenario.application(),
                 HostSettings.of(scenario, habits(), clocks),
                 apps,
                 processOptions());
@@ -184,7 +190,7 @@ final class RunContext {
     return !hasDisturbances || scenario.faults().faults().isEmpty();
   }
 
-  /** A user's protocol never runs live, so its processes are always plain. */
+  /** The drawn options of processes are about Paxos. */
   private ProcessOptions processOptions() {
     return isPlain() || protocol != null
         ? ProcessOptions.PLAIN
@@ -255,16 +261,37 @@ final class RunContext {
     clientsStart.begin();
   }
 
+  /** False while a user's protocol repeats itself after the healing, which would fill the disk. */
+  boolean recordsFrames() {
+    return protocol == null || counted(RunWatch::framesSent) <= recordedFramesMax;
+  }
+
+  /** What a user's protocol says of the message in this frame; empty for any other frame. */
+  String describe(byte[] frame) {
+    return protocol != null
+            && PaxosFrame.read(frame) instanceof Decoded.Frame(Envelope envelope)
+            && envelope.message() instanceof Message.Custom message
+        ? serviceRuns
+            .get(classifier.serviceIndexOf(frame))
+            .watch
+            .longMessages
+            .label(envelope.sender(), message, protocol)
+        : "";
+  }
+
+  private @Nullable String comment(byte[] frame) {
+    return recordsFrames() ? describe(frame) : null;
+  }
+
   private void watchLanes(Outputs outputs) {
-    LaneRecorder.attach(fabric.cables(), simulator, digest, outputs.capture());
+    LaneRecorder.attach(fabric.cables(), simulator, digest, outputs.capture(), this::comment);
     Map<Long, String> names = names();
     for (Cable cable : fabric.cables()) {
       watch(cable.forth(), names);
       watch(cable.back(), names);
     }
     if (timeline.isOn()) {
-      LaneWatch inside =
-          new LaneWatch(this, LaneWatch.Edge.INSIDE, classifier, List.of(), names, protocol);
+      LaneWatch inside = new LaneWatch(this, LaneWatch.Edge.INSIDE, classifier, List.of(), names);
       fabric
           .switches()
           .forEach(
@@ -284,7 +311,7 @@ final class RunContext {
     if (timeline.isOn()) {
       lane.recordDepartures();
     }
-    lane.addWatcher(new LaneWatch(this, edge, classifier, observers, names, protocol));
+    lane.addWatcher(new LaneWatch(this, edge, classifier, observers, names));
   }
 
   /** The names of members and hosts, by their MAC addresses. */

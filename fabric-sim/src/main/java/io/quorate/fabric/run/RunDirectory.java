@@ -5,6 +5,7 @@ import io.quorate.base.file.BadFile;
 import io.quorate.base.file.Entry;
 import io.quorate.base.file.TextFile;
 import io.quorate.base.file.YamlFile;
+import io.quorate.fabric.ClassCopies;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Application;
@@ -31,6 +32,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   scenario.yaml    version, seed, duration, workload, and the digest that came out
  *   fabric.yaml      the fabric as it was
+ *   classes/         the user's classes that it names
  *   faults.yaml      the fault schedule, whether written or drawn, with members in place of roles
  *   server.yaml      a real server's command and version; requests.txt has the user's requests
  *   history.edn      the clients' requests and answers, as Jepsen's tools read it
@@ -91,7 +94,10 @@ public final class RunDirectory implements AutoCloseable {
     this.numbered = numbered;
     this.draft = draft;
     this.scenario = scenario;
-    draft.write(FABRIC, FabricFile.write(scenario.fabric()));
+    draft.write(
+        FABRIC,
+        FabricFile.write(
+            ClassCopies.into(draft.path(), scenario.fabric(), ClassCopies.SAVED_BYTES_MAX)));
     this.capture =
         PcapngWriter.create(
             draft.file("trace.pcapng"),
@@ -282,16 +288,24 @@ public final class RunDirectory implements AutoCloseable {
    * @throws OtherVersionsRun if another version wrote what is not understood
    */
   public static Recorded read(Path directory) {
-    return read(directory, null);
+    return read(directory, null, fabric -> fabric);
   }
 
   /** As above, but empty if reading or repeating the run would execute code that its files name. */
   public static Optional<Recorded> readWithoutCode(Path directory) {
-    check(directory);
-    if (ScenarioFile.namesCode(YamlFile.parse(TextFile.read(directory.resolve(SCENARIO))))) {
+    if (namesClasses(directory)) {
       return Optional.empty();
     }
     return Optional.of(read(directory)).filter(recorded -> !namesJar(recorded.scenario()));
+  }
+
+  /** True if the run has a protocol or a service that does not ship. */
+  public static boolean namesClasses(Path directory) {
+    check(directory);
+    Fabric fabric = fabric(directory);
+    return ScenarioFile.namesCode(YamlFile.parse(TextFile.read(directory.resolve(SCENARIO))))
+        || fabric.ownProtocol() != null
+        || fabric.ownService() != null;
   }
 
   private static boolean namesJar(Scenario scenario) {
@@ -310,13 +324,15 @@ public final class RunDirectory implements AutoCloseable {
    * As above.
    *
    * @param given the application of a run whose service a program gave; null: as the run says
+   * @param code may give the fabric another protocol or class path
    */
-  public static Recorded read(Path directory, @Nullable Application given) {
+  public static Recorded read(
+      Path directory, @Nullable Application given, UnaryOperator<Fabric> code) {
     check(directory);
     Entry root = YamlFile.parse(TextFile.read(directory.resolve(SCENARIO)));
     String version = ProgramVersion.of(root);
     try {
-      return ScenarioFile.read(directory, root, version, given);
+      return ScenarioFile.read(directory, root, version, given, code);
     } catch (BadFile e) {
       if (version.equals(ProgramVersion.FIRST) || version.equals(ProgramVersion.current())) {
         throw e;

@@ -135,6 +135,10 @@ final class RunEvaluator {
     figures.put(Figure.GIVEN_UP, counts.givenUp());
     figures.put(Figure.ELECTIONS, context.counted(each -> each.leaders().elections()));
     figures.put(Figure.CANDIDACIES, counted(Counters::candidacies));
+    long rivals = context.serviceRuns.stream().mapToLong(ServiceRun::rivals).max().orElse(0);
+    if (rivals > 1) {
+      figures.put(Figure.LEADERS_WITHOUT_TERM, rivals);
+    }
     figures.put(Figure.HAND_OVERS, counted(Counters::handOversTaken));
     figures.put(Figure.HAND_OVERS_GIVEN_UP, counted(Counters::handOversGivenUp));
     figures.put(Figure.LINK_POLLS, counted(Counters::pollsAtHints));

@@ -5,6 +5,8 @@ import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.RecoveredState;
+import io.quorate.fabric.switchprogram.Labels;
+import io.quorate.fabric.switchprogram.LongMessages;
 import io.quorate.fabric.tally.SlotLog;
 import io.quorate.fabric.trace.TraceDigest;
 import io.quorate.fabric.trace.TraceEvent;
@@ -227,9 +229,10 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
-  public void sendsInParts(SimulatedInstance at, Message.Accept first, byte[] message) {
+  public void sendsInParts(SimulatedInstance at, Message.Custom first, byte[] message) {
     if (timeline.isOn()) {
-      longMessages.add(first, message, new Labels(Objects.requireNonNull(at.protocol())));
+      longMessages.add(
+          at.node(), first, new Labels(Objects.requireNonNull(at.protocol())).describe(message));
     }
   }
 
@@ -383,7 +386,10 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   @Override
   public void leaderChanged(SimulatedInstance at, int leader, Ballot ballot) {
     digest.add(RecordKind.LEADER, at.node(), simulator.nowNs(), leader);
-    boolean elected = leaders.changed(at.node(), leader, ballot);
+    boolean elected = leaders.changed(at.node(), leader, ballot, at.replica() != null);
+    if (at.protocol() != null && tally.slots() == 0) {
+      leaders.lossesNs().clear(); // Its first election is no fail-over.
+    }
     if (steps != null) {
       steps.followed(at.node(), leader);
     }

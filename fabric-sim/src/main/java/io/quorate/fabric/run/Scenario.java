@@ -3,7 +3,6 @@ package io.quorate.fabric.run;
 import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Application;
-import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.client.OfferedRate;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -39,10 +38,10 @@ public record Scenario(
     OfferedRate.requirePossible(workload, fabric.services().size(), application, durationNs);
   }
 
-  /** Uses the built-in service that the fabric or the workload names. */
+  /** Uses the service that the fabric or the workload names. */
   public Scenario(
       Fabric fabric, Workload workload, FaultSchedule faults, long seed, long durationNs) {
-    this(fabric, workload, faults, seed, durationNs, ProvidedStore.orProtocol(fabric, workload));
+    this(fabric, workload, faults, seed, durationNs, Application.of(fabric, workload));
   }
 
   public Scenario with(Application other) {
@@ -67,12 +66,12 @@ public record Scenario(
    */
   public long patienceNs() {
     return new LivenessBound(fabric, workload, faults).ns()
-        + (application.protocol() == null ? 0 : UNKNOWN_TIMEOUTS_NS);
+        + (fabric.ownProtocol() == null ? 0 : UNKNOWN_TIMEOUTS_NS);
   }
 
   /** A scenario whose faults are drawn from its seed too, from boot until everything is healed. */
   public static Scenario drawn(Fabric fabric, Workload workload, long seed, long durationNs) {
-    return drawn(fabric, workload, seed, durationNs, ProvidedStore.orProtocol(fabric, workload));
+    return drawn(fabric, workload, seed, durationNs, Application.of(fabric, workload));
   }
 
   /** As above, with any application. */
@@ -82,7 +81,7 @@ public record Scenario(
     FaultSchedule faults =
         ProvidedController.isIn(fabric)
             ? ProvidedController.of(fabric).faults(fabric, random, durationNs)
-            : Swarm.drawFor(application, fabric, random, durationNs);
+            : Swarm.drawFor(fabric, random, durationNs);
     return Disturbed.of(new Scenario(fabric, workload, faults, seed, durationNs, application));
   }
 }

@@ -5,10 +5,11 @@ import io.quorate.base.file.Fields;
 import io.quorate.base.file.Units;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.ServiceClass;
+import io.quorate.fabric.UserClass;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
-import io.quorate.fabric.app.OwnProtocol;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
@@ -18,9 +19,10 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.scenario.ProgramVersion;
-import io.quorate.fabric.server.ServiceSource;
+import io.quorate.paxos.Durability;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -118,29 +120,21 @@ final class ScenarioFile {
   private static String serviceText(Application application) {
     return switch (application) {
       case Protocol _, ProvidedStore _ -> "";
-      case OwnService own -> sourceText(own.source());
-      case OwnProtocol own -> PROTOCOL + ": " + quoted(own.source()) + "\n";
+      case OwnService own -> own.source() == null ? SERVICE + ": " + GIVEN + "\n" : "";
       case RealServer server -> SERVICE + ": " + (server.dialect() == null ? REAL : GIVEN) + "\n";
       case OwnMachine _ -> SERVICE + ": " + GIVEN_FOR_NODES + "\n";
     };
   }
 
-  private static String sourceText(@Nullable ServiceSource source) {
-    if (source == null) {
-      return SERVICE + ": " + GIVEN + "\n";
-    }
-    String model = source.model() == null ? "" : MODEL + ": " + quoted(source.model()) + "\n";
-    return SERVICE + ": " + quoted(source.service()) + "\n" + model;
-  }
-
-  private static String quoted(String text) {
-    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
-  }
-
   static RunDirectory.Recorded read(
-      Path directory, Entry root, String version, @Nullable Application given) {
+      Path directory,
+      Entry root,
+      String version,
+      @Nullable Application given,
+      UnaryOperator<Fabric> code) {
     Fields fields = root.fields("a scenario", KEYS);
-    Fabric fabric = FabricFile.read(directory.resolve(RunDirectory.FABRIC));
+    Fabric fabric =
+        code.apply(withCode(fields, FabricFile.read(directory.resolve(RunDirectory.FABRIC))));
     FaultSchedule faults = FaultFile.read(directory.resolve(RunDirectory.FAULTS), fabric);
     Workload workload = Workload.parse(text(fields, "workload", "kv"));
     long seed = seed(fields.need("seed", "seed: 1"));
@@ -171,15 +165,30 @@ final class ScenarioFile {
     return given;
   }
 
-  private static Application application(Fields fields, Fabric fabric, Workload workload) {
+  /** Up to 0.9.0, this file named the classes, with paths from the working directory. */
+  private static Fabric withCode(Fields fields, Fabric fabric) {
+    Entry protocol = fields.get(PROTOCOL);
     Entry service = fields.get(SERVICE);
     Entry model = fields.get(MODEL);
-    Entry protocol = fields.get(PROTOCOL);
     if (protocol != null) {
-      return OwnProtocol.load(workload.protocol(), protocol.text("a class"));
+      return fabric
+          .withCode(UserClass.parse(PROTOCOL, protocol.text("a class")), null)
+          .withGroups(each -> each.with(each.protocol(), Durability.DURABLE));
     }
+    return service == null
+            || List.of(REAL, GIVEN, GIVEN_FOR_NODES).contains(service.text("a service"))
+        ? fabric
+        : fabric.withCode(
+            null,
+            new ServiceClass(
+                UserClass.parse(SERVICE, service.text("a service")),
+                model == null ? null : model.text("a class")));
+  }
+
+  private static Application application(Fields fields, Fabric fabric, Workload workload) {
+    Entry service = fields.get(SERVICE);
     if (service == null) {
-      return ProvidedStore.orProtocol(fabric, workload);
+      return Application.of(fabric, workload);
     }
     String text = service.text("a service");
     if (text.equals(REAL)) {
@@ -190,7 +199,7 @@ final class ScenarioFile {
           "the service was passed as an object by a program",
           "run that program's test again, with -Dquorate.seed set to the seed of this run");
     }
-    return new ServiceSource(text, model == null ? null : model.text("a class")).load();
+    return Application.of(fabric, workload);
   }
 
   private static String digest(Fields fields) {

@@ -86,7 +86,7 @@ final class ServedClients {
 
   /** Call at short intervals. Nothing is known of a user's protocol, or of a user's flows. */
   void check() {
-    if (context.scenario.application().protocol() != null || !fabric.flows().isEmpty()) {
+    if (fabric.ownProtocol() != null || !fabric.flows().isEmpty()) {
       return;
     }
     long nowNs = context.simulator.nowNs();
@@ -127,7 +127,7 @@ final class ServedClients {
     }
     long nowNs = context.simulator.nowNs();
     long sinceNs = Math.max(steadySinceNs, processes.waitingSinceNs());
-    if (servers.size() == service.hosts.needed()) { // No other host covers a pause for an image.
+    if (servers.size() == service.hosts.needed()) { // No other host covers a pause for a save.
       for (Host each : servers) {
         sinceNs = Math.max(sinceNs, service.hosts.saves.pausedNs(each.name()));
       }

@@ -3,6 +3,7 @@ package io.quorate.fabric.run;
 import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientCounts;
@@ -85,7 +86,7 @@ final class ServiceRun {
             this::chosen,
             logOrder,
             faults -> new Excuse(() -> context.faults, faults),
-            context.scenario.application().protocol() == null);
+            serviceFabric.ownProtocol() == null);
     ChangeWatch changes =
         new ChangeWatch(
             context.simulator, context.digest, context.timeline, serviceFabric.group(), suffix);
@@ -296,6 +297,17 @@ final class ServiceRun {
         .map(each -> new Trouble(each.name(), Objects.requireNonNull(each.replica()).trouble()))
         .filter(each -> each.what() != null)
         .map(each -> each.member() + ": " + each.what() + suffix);
+  }
+
+  /** The members of a user's protocol that claim a client's switch without a term. */
+  long rivals() {
+    boolean isClaimed =
+        serviceFabric.hosts().stream()
+            .filter(each -> each.role() == Host.Role.CLIENT)
+            .anyMatch(each -> serviceFabric.group().node(each.attachedTo()) == 0);
+    return isClaimed && serviceFabric.ownProtocol() != null && watch.leaders().elections() == 0
+        ? members().stream().filter(SimulatedInstance::claimsToLead).count()
+        : 0;
   }
 
   private record Trouble(String member, @Nullable String what) {}

@@ -1,11 +1,13 @@
 package io.quorate.sim.explore;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.switchprogram.GroupInvariant;
 import io.quorate.paxos.ReplicaConfig;
 import io.quorate.sim.explore.Explored.Ending;
 import io.quorate.spi.OrderingProtocol;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -57,10 +59,13 @@ public final class Explorer {
 
   /** Explores a user's protocol from its first start. */
   public static <P extends OrderingProtocol> Explorer ofProtocol(
-      SearchScope scope, Supplier<? extends P> protocols, List<GroupInvariant<P, ?>> invariants) {
+      SearchScope scope,
+      Supplier<? extends P> protocols,
+      List<GroupInvariant<P, ?>> invariants,
+      Map<String, String> settings) {
     return new Explorer(
         scope,
-        id -> new ProtocolActor<>(id, scope.members(), protocols, invariants),
+        id -> new ProtocolActor<>(id, scope.members(), protocols, invariants, settings),
         new ProtocolPast(scope.members(), invariants),
         false);
   }

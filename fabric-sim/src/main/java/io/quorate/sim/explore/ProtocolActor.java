@@ -2,8 +2,9 @@ package io.quorate.sim.explore;
 
 import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.breach.Invariant;
-import io.quorate.fabric.run.Labels;
 import io.quorate.fabric.switchprogram.BrokenRule;
+import io.quorate.fabric.switchprogram.GroupInvariant;
+import io.quorate.fabric.switchprogram.Labels;
 import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.paxos.machine.Execution.Outcome;
 import io.quorate.spi.OrderingProtocol;
@@ -12,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -30,6 +32,7 @@ final class ProtocolActor<P extends OrderingProtocol> implements Actor, Protocol
 
   private final int id;
   private final int members;
+  private final Map<String, String> settings;
   private final Supplier<? extends P> protocols;
   private final List<GroupInvariant<P, ?>> invariants;
   private final RandomGenerator random = () -> draws().nextLong();
@@ -45,7 +48,12 @@ final class ProtocolActor<P extends OrderingProtocol> implements Actor, Protocol
   private boolean readsClock;
 
   ProtocolActor(
-      int id, int members, Supplier<? extends P> protocols, List<GroupInvariant<P, ?>> invariants) {
+      int id,
+      int members,
+      Supplier<? extends P> protocols,
+      List<GroupInvariant<P, ?>> invariants,
+      Map<String, String> settings) {
+    this.settings = settings;
     this.id = id;
     this.members = members;
     this.protocols = protocols;
@@ -135,8 +143,7 @@ final class ProtocolActor<P extends OrderingProtocol> implements Actor, Protocol
 
   @Override
   public void stepped(List<Past.Fact> facts) {
-    List<Object> now =
-        invariants.stream().<Object>map(each -> each.view().apply(protocol())).toList();
+    List<Object> now = GroupInvariant.views(invariants, protocol());
     if (!now.equals(views)) {
       views = now;
       facts.add(new ProtocolPast.Viewed(id, now));
@@ -181,6 +188,11 @@ final class ProtocolActor<P extends OrderingProtocol> implements Actor, Protocol
   @Override
   public int members() {
     return members;
+  }
+
+  @Override
+  public Map<String, String> settings() {
+    return settings;
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.quorate.sim.explore;
 
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.switchprogram.BrokenRule;
-import java.util.ArrayList;
+import io.quorate.fabric.switchprogram.GroupInvariant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -53,12 +53,8 @@ record ProtocolPast(
   private Past afterView(Viewed viewed) {
     Map<Integer, List<Object>> latest = new TreeMap<>(views);
     latest.put(viewed.node(), viewed.views());
-    for (int i = 0; i < invariants.size() && latest.size() == members; i++) {
-      List<Object> seen = new ArrayList<>();
-      for (List<Object> ofMember : latest.values()) {
-        seen.add(ofMember.get(i));
-      }
-      invariants.get(i).check(seen);
+    if (latest.size() == members) {
+      GroupInvariant.check(invariants, latest.values());
     }
     return new ProtocolPast(members, invariants, decided, latest);
   }

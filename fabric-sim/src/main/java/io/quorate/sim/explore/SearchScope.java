@@ -74,6 +74,20 @@ public record SearchScope(
     }
   }
 
+  /** This scope for a user's protocol; throws if it has options that only Paxos knows. */
+  public SearchScope ofProtocol() {
+    boolean isCommon =
+        settings.equals(GroupSettings.USUAL)
+            && opening.equals(Opening.NONE)
+            && EnumSet.range(Allowance.READ, Allowance.TICK).stream()
+                .allMatch(each -> limit(each) == 0);
+    if (!isCommon) {
+      throw new IllegalArgumentException(
+          "protocol takes only the options from --members to --crashes");
+    }
+    return this;
+  }
+
   /** Throws if the options contradict each other. */
   void requireConsistent() {
     if (nodes() < opening.nodes()) {

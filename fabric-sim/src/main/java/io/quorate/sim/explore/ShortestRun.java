@@ -2,6 +2,7 @@ package io.quorate.sim.explore;
 
 import static io.quorate.sim.explore.SearchScope.name;
 
+import io.quorate.fabric.ProtocolSource;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.switchprogram.BrokenRule;
@@ -103,19 +104,28 @@ public final class ShortestRun {
         IntStream.rangeClosed(1, hosts.size())
             .mapToObj(SearchScope::name)
             .collect(Collectors.joining(", "));
+    boolean isPaxos = !(past instanceof ProtocolPast);
     String durability =
         scope.settings().has(GroupSettings.Feature.VOLATILE) ? "volatile" : "durable";
     return """
     fabric: explored
-    service: {ip: 10.0.0.100, port: 7000, delivery: state machine}
-    paxos: {members: [%s], leader: S1, durability: %s}
+    service: {ip: 10.0.0.100, port: 7000, delivery: %s}
+    paxos: {members: [%s], leader: S1, durability: %s%s}
     switches: [WAN0, %s]
     hosts:
-      - {clients: [%s], on: WAN0}
+      - {clients: [%s], on: WAN0}%s
     links:
     %s\
     """
-        .formatted(members, durability, members, CLIENT, links);
+        .formatted(
+            isPaxos ? "state machine" : "packets",
+            members,
+            durability,
+            isPaxos ? "" : ", protocol: " + ProtocolSource.OF_A_PROGRAM.text(),
+            members,
+            CLIENT,
+            isPaxos ? "" : "\n  - {service-host: h1, on: S1}",
+            links);
   }
 
   private void take(Stimulus stimulus) {

@@ -14,6 +14,7 @@ import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.hosts.ServiceHosts;
 import io.quorate.hosts.driver.HostEvent;
 import io.quorate.hosts.supervision.HostStatus;
@@ -25,6 +26,7 @@ import io.quorate.sim.SimulatedInstance;
 import io.quorate.sim.SimulatedKeeper;
 import io.quorate.sim.SimulatedServer;
 import io.quorate.sim.invariant.RightAnswers;
+import io.quorate.spi.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -92,6 +94,7 @@ public final class HostsRun {
     this.equalAnswers = new EqualAnswers(report);
     Service service = serviceFabric.service();
     boolean hasHosts = service.delivery() == Service.Delivery.PACKETS;
+    boolean ordersAll = !ProtocolCode.features(serviceFabric).contains(Feature.READS);
     HostAgreement.Listener listener = HostAgreement.Listener.NONE;
     this.clocked =
         hasHosts && habits.contains(ServerHabit.DETERMINISTIC)
@@ -100,7 +103,7 @@ public final class HostsRun {
     if (clocked != null) {
       observers.add(clocked.answers);
       listener = clocked.steps;
-    } else if (hasHosts && context.application() instanceof Protocol shipped) {
+    } else if (hasHosts && ordersAll && context.application() instanceof Protocol shipped) {
       RightAnswers answers = new RightAnswers(service, refusals::hasRefused, report);
       observers.add(answers);
       listener = answers.expecting(withHabits(shipped.service()));

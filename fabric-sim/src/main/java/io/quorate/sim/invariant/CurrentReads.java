@@ -5,8 +5,8 @@ import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.machine.Execution;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * A user's protocol answers a read from a state with every request that was executed before the
@@ -16,7 +16,7 @@ public final class CurrentReads implements Observer {
   private final ViolationSink report;
 
   /** By read, the slots that its answer must reflect. */
-  private final List<Long> floors = new ArrayList<>();
+  private final Map<Long, Long> floors = new HashMap<>();
 
   private long executedBelow;
 
@@ -33,26 +33,26 @@ public final class CurrentReads implements Observer {
 
   @Override
   public void readAsked(int node, long read) {
-    assert read == floors.size() : "reads count from 0";
-    floors.add(executedBelow);
+    floors.putIfAbsent(read, executedBelow);
   }
 
   @Override
   public void readAnswered(int node, long read, long nextSlot) {
-    if (read < 0 || read >= floors.size()) {
+    Long floor = floors.get(read);
+    if (floor == null) {
       report.violation(
           Invariant.VALIDITY
               .broken("node " + node + " answers read " + read + ", which nobody sent")
               .by(node));
-    } else if (nextSlot < floors.get((int) read)) {
+    } else if (nextSlot < floor) {
       report.violation(
           Invariant.FRESH_READS
               .broken(
                   "node %s answers read %s from the state before slot %s, but slot %s was executed before the read began"
-                      .formatted(node, read, nextSlot, floors.get((int) read) - 1))
+                      .formatted(node, read, nextSlot, floor - 1))
               .by(node)
               .belowSlot(nextSlot)
-              .inSlot(floors.get((int) read) - 1));
+              .inSlot(floor - 1));
     }
   }
 }

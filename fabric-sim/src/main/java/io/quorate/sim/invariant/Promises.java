@@ -38,6 +38,7 @@ public final class Promises implements Observer {
       case Message.Canvass canvass -> owned(node, canvass.ballot());
       case Message.HandOver turn -> owned(node, turn.ballot());
       case Message.Ack m -> {}
+      case Message.Custom m -> {}
       case Message.Support m -> {}
       case Message.Piece m -> {}
       case Message.Fetch m -> {}

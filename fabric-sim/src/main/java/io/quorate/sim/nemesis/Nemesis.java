@@ -8,6 +8,7 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.run.Rehearsal;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.scenario.Spared;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.sim.swarm.DrawnServers;
 import io.quorate.sim.swarm.HostFaults;
 import io.quorate.spi.Feature;
@@ -56,7 +57,7 @@ public final class Nemesis {
     SeededRandom random = new SeededRandom(scenario.seed()).split("nemesis");
     StagedRun stage = new StagedRun(withHostFaults(scenario), random, coverage);
     Nemesis nemesis = new Nemesis(stage);
-    if (scenario.application().protocol() == null) {
+    if (scenario.fabric().ownProtocol() == null) {
       nemesis.playAgainstPaxos(tactics);
     } else {
       nemesis.playAgainstAProtocol(tactics);
@@ -66,7 +67,7 @@ public final class Nemesis {
 
   /** Hosts get their habits, and fail at random times while the tactics are played. */
   private static Scenario withHostFaults(Scenario scenario) {
-    if (Spared.HOSTS_OF_A_USERS_PROTOCOL.when(scenario.application().protocol() != null)
+    if (Spared.HOSTS_OF_A_USERS_PROTOCOL.when(scenario.fabric().ownProtocol() != null)
         || tacticsEndNs(scenario) == 0) {
       return scenario;
     }
@@ -131,7 +132,7 @@ public final class Nemesis {
     stage.measureTimeout(each -> each.step().decides());
     addGeneralTactics(3);
     addLongerTactics();
-    Set<Feature> features = stage.scenario.application().features();
+    Set<Feature> features = ProtocolCode.features(stage.scenario.fabric());
     if (features.isEmpty()) {
       play(tactics, stage.scenario.durationNs());
       return;

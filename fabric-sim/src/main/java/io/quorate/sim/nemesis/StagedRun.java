@@ -76,7 +76,7 @@ final class StagedRun {
             scenario.fabric().services().stream()
                 .anyMatch(each -> each.group().reads().lease().isOn()));
     this.rehearsal = new Rehearsal(scenario);
-    if (scenario.application().protocol() == null) {
+    if (scenario.fabric().ownProtocol() == null) {
       timeoutNs = group.electionTicksMin() * group.tickNs();
     }
   }

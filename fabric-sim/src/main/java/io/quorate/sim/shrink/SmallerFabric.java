@@ -94,7 +94,9 @@ final class SmallerFabric {
   /** Validates the scenario by writing and reading its files; null if they are refused. */
   private static @Nullable Scenario of(Scenario from, Fabric smaller) {
     try {
-      Fabric fabric = FabricFile.parse(file("fabric", FabricFile.write(smaller)));
+      Fabric fabric =
+          FabricFile.parse(file("fabric", FabricFile.write(smaller)))
+              .withCode(smaller.ownProtocol(), smaller.ownService());
       List<String> nodes = names(fabric);
       List<TimedFault> faults =
           from.faults().faults().stream().map(each -> keeping(each, nodes)).toList();

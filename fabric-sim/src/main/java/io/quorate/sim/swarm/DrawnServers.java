@@ -36,7 +36,7 @@ public final class DrawnServers {
     boolean hasHosts =
         fabric.services().stream()
             .anyMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
-    if (!hasHosts || Spared.HOSTS_OF_A_USERS_PROTOCOL.when(application.protocol() != null)) {
+    if (!hasHosts || Spared.HOSTS_OF_A_USERS_PROTOCOL.when(fabric.ownProtocol() != null)) {
       return faults;
     }
     boolean isPlain = random.nextBoolean();

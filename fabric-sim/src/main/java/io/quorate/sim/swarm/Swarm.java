@@ -1,11 +1,11 @@
 package io.quorate.sim.swarm;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.app.Application;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.scenario.Spared;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -145,11 +145,10 @@ public final class Swarm {
         drawSwitches(fabric, new FaultRandom(random), startNs, endNs, false));
   }
 
-  /** The faults that suit an application. */
-  public static FaultSchedule drawFor(
-      Application application, Fabric fabric, RandomGenerator random, long endNs) {
-    return Spared.HOSTS_OF_A_USERS_PROTOCOL.when(application.protocol() != null)
-        ? drawCommon(fabric, random, 0, endNs)
+  /** The faults that suit the fabric's protocol. */
+  public static FaultSchedule drawFor(Fabric fabric, RandomGenerator random, long endNs) {
+    return Spared.HOSTS_OF_A_USERS_PROTOCOL.when(fabric.ownProtocol() != null)
+        ? ProtocolCode.suiting(fabric, drawCommon(fabric, random, 0, endNs))
         : draw(fabric, random, 0, endNs);
   }
 

@@ -20,8 +20,8 @@ final class SwitchBugs {
               .in("fabric/switchcontrol/FlowUpdate", "if (claim.node() != self &&", "if (false &&")
               .in(
                   "fabric/switchcontrol/FlowReconciler",
-                  "if (leads(serviceIndex)) { enqueue(",
-                  "if (leads(serviceIndex) && intervalNs == CHECK_MIN_NS) { enqueue("),
+                  "if (leads(serviceIndex)) { boolean",
+                  "if (leads(serviceIndex) && intervalNs == CHECK_MIN_NS) { boolean"),
           named(
                   "copied-packet-stamped-anew",
                   "A packet that the network has doubled on its way in is taken for two.")

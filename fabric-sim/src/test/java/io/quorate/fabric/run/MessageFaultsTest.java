@@ -13,6 +13,7 @@ import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import java.util.List;
@@ -77,12 +78,12 @@ final class MessageFaultsTest {
   void onlyTheNamedMessagesAreHarmed(String settings, String at2, String at3, String at1) {
     Map<String, String> heard = new TreeMap<>();
     FaultSchedule schedule = schedule(settings);
-    OwnService application =
-        new OwnService(() -> request -> request, _ -> "", null, () -> new Counting(heard), null);
+    OwnService application = new OwnService(() -> request -> request, _ -> "", null, null);
+    Fabric fabric = FABRIC.withCode(new ProtocolCode(() -> new Counting(heard)), null);
     Workload idle = Workload.DEFAULT.listing(List.of());
 
     Run.execute(
-        new Scenario(FABRIC, idle, schedule, 1, 50 * MS, application),
+        new Scenario(fabric, idle, schedule, 1, 50 * MS, application),
         Outputs.NONE,
         Progress.NONE,
         Budget.unlimitedTime());

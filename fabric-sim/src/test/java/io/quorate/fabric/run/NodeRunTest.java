@@ -117,11 +117,13 @@ class NodeRunTest {
     assertThat(events(TraceEvent.Kind.DROP, 9, 400)).isNotEmpty();
     assertThat(Files.readString(directory.resolve("run/trace.pcapng"), ISO_8859_1))
         .contains("put marker");
-    RunDirectory.Recorded recorded = RunDirectory.read(directory.resolve("run"), MACHINE);
+    RunDirectory.Recorded recorded =
+        RunDirectory.read(directory.resolve("run"), MACHINE, same -> same);
     assertThat(run(recorded.scenario(), Outputs.NONE).digestText())
         .isEqualTo(recorded.digest())
         .isEqualTo(result.digestText());
-    assertThatThrownBy(() -> RunDirectory.read(directory.resolve("run"), MACHINE.asService()))
+    assertThatThrownBy(
+            () -> RunDirectory.read(directory.resolve("run"), MACHINE.asService(), same -> same))
         .hasMessageContaining("this is a run of nodes");
     assertThat(run(scenario(2, ""), Outputs.NONE).digest()).isNotEqualTo(result.digest());
   }

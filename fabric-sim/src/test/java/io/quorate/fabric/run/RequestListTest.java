@@ -80,14 +80,17 @@ final class RequestListTest {
 
   @Test
   void anyTextSurvivesTheFile() {
-    OwnService echo = new OwnService(() -> _ -> "ok", _ -> "", null, null, null);
+    OwnService echo = new OwnService(() -> _ -> "ok", _ -> "", null, null);
     List<ListedRequest> odd =
         Stream.of("", " a: {b} #", "null", "~", "\"\\\n\t", "\u00e9\ud83d\ude00\u2028", "007", "%s")
             .map(text -> new ListedRequest("c1.0", 1_234_567_891, text))
             .toList();
 
     assertThat(
-            RunDirectory.read(saved(listing(odd).with(echo)), echo).scenario().workload().listed())
+            RunDirectory.read(saved(listing(odd).with(echo)), echo, same -> same)
+                .scenario()
+                .workload()
+                .listed())
         .isEqualTo(odd);
   }
 

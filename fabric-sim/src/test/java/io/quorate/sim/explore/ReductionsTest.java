@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.random.SeededRandom;
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.switchprogram.GroupInvariant;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import java.util.List;
@@ -96,7 +97,10 @@ final class ReductionsTest {
           new GroupInvariant<>("apart", each -> each.state == 7, all -> !all.get(0) || !all.get(1));
       Explorer explorer =
           Explorer.ofProtocol(
-              scope, () -> new Arbitrary(seed), seed % 3 == 0 ? List.of(apart) : List.of());
+              scope,
+              () -> new Arbitrary(seed),
+              seed % 3 == 0 ? List.of(apart) : List.of(),
+              Map.of());
 
       Explored reduced = run(explorer, true);
 
@@ -139,7 +143,7 @@ final class ReductionsTest {
   void silentStepsWithoutEndHideNoViolation() {
     SearchScope scope = new SearchScope(1, 0, 0, 0, 0, SearchScope.ANY, 0);
 
-    assertThat(length(run(Explorer.ofProtocol(scope, Brooding::new, List.of()), true)))
+    assertThat(length(run(Explorer.ofProtocol(scope, Brooding::new, List.of(), Map.of()), true)))
         .isEqualTo(21);
   }
 

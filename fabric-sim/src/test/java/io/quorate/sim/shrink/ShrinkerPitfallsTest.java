@@ -69,7 +69,6 @@ final class ShrinkerPitfallsTest {
             TwoBugs::new,
             random -> random.nextInt(3) > 0 ? "look" : random.nextBoolean() ? "give" : "take",
             null,
-            null,
             null));
   }
 

@@ -159,7 +159,7 @@ final class BaselineRewrite {
   }
 
   private static Service withoutVote(Service of) {
-    return new Service(of.ipv4(), of.mac(), of.udpPort(), of.delivery(), 1, of.machine());
+    return new Service(of.ipv4(), of.mac(), of.udpPort(), of.delivery(), 1, of.machine(), of.own());
   }
 
   private static PaxosGroup alone(PaxosGroup of, String member) {
@@ -180,7 +180,8 @@ final class BaselineRewrite {
         of.reads(),
         Durability.VOLATILE,
         DiskModel.DEFAULT,
-        Roles.ALL);
+        Roles.ALL,
+        GroupProtocol.PAXOS);
   }
 
   // ---------------------------------------------------------------- hosts and links

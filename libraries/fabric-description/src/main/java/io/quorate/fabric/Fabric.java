@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -297,12 +299,62 @@ public record Fabric(
 
   /** The same fabric where a group has another id. */
   public Fabric renumbered(int former, int next) {
-    List<Tenant> renamed = new ArrayList<>(services());
-    renamed.replaceAll(each ->
-        each.group().id() == former ? new Tenant(each.service(), each.group().withId(next)) : each);
+    List<Tenant> renamed =
+        withGroups(each ->
+                each.with(
+                    each.id() == former ? next : each.id(), each.protocol(), each.durability()))
+            .services();
     List<Host> moved =
         hosts.stream().map(each -> each.group() == former ? each.of(next) : each).toList();
     return copy(mtuBytes, renamed, moved, flows, pipeline);
+  }
+
+  /** The user's protocol, which all groups run; null for Paxos and for a plain network. */
+  public @Nullable ProtocolSource ownProtocol() {
+    return group == null ? null : group.protocol().source();
+  }
+
+  /** The user's service, which all groups have; null for a built-in one and a plain network. */
+  public @Nullable ServiceClass ownService() {
+    return service == null ? null : service.own();
+  }
+
+  /** The classes of the user's protocol and service. */
+  public List<UserClass> classes() {
+    ServiceClass own = ownService();
+    return Stream.concat(
+            ownProtocol() instanceof UserClass type ? Stream.of(type) : Stream.empty(),
+            own == null ? Stream.empty() : Stream.of(own.type()))
+        .toList();
+  }
+
+  /** The same fabric with a change to each of its {@link #classes}. */
+  public Fabric withClasses(UnaryOperator<UserClass> change) {
+    ServiceClass own = ownService();
+    return withCode(
+        ownProtocol() instanceof UserClass type ? change.apply(type) : ownProtocol(),
+        own == null ? null : new ServiceClass(change.apply(own.type()), own.model()));
+  }
+
+  /** The same fabric with another protocol and service; null stands for a built-in one. */
+  public Fabric withCode(@Nullable ProtocolSource protocol, @Nullable ServiceClass own) {
+    Fabric ordered =
+        withGroups(each ->
+            each.with(new GroupProtocol(protocol, each.protocol().settings()), each.durability()));
+    List<Tenant> all =
+        ordered.services().stream()
+            .map(each -> new Tenant(each.service().with(own), each.group()))
+            .toList();
+    return copy(mtuBytes, all, hosts, flows, pipeline);
+  }
+
+  /** The same fabric with a change to each of its groups. */
+  public Fabric withGroups(UnaryOperator<PaxosGroup> change) {
+    List<Tenant> all =
+        services().stream()
+            .map(each -> new Tenant(each.service(), change.apply(each.group())))
+            .toList();
+    return copy(mtuBytes, all, hosts, flows, pipeline);
   }
 
   /** The same fabric with another group and another largest frame. */

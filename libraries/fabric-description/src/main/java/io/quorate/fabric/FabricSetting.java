@@ -37,6 +37,11 @@ public record FabricSetting(String key, String value) {
     return new FabricSetting(parts[0].strip(), parts[1].strip());
   }
 
+  /** The setting of a key to this very text. */
+  public static FabricSetting ofText(String key, String text) {
+    return new FabricSetting(key, text.matches("\\w[\\w./$:-]*\\w") ? text : Entry.yamlText(text));
+  }
+
   /** The keys at the top level of a fabric file. */
   public static List<String> topKeys() {
     return FabricReader.KEYS;

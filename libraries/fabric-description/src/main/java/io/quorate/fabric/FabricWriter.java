@@ -2,6 +2,7 @@ package io.quorate.fabric;
 
 import static io.quorate.fabric.NodeNames.yaml;
 
+import io.quorate.base.file.Entry;
 import io.quorate.base.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
@@ -145,6 +146,13 @@ final class FabricWriter {
     if (service.machine() != Service.Machine.KEY_VALUE) {
       line("  machine: %s", service.machine().word());
     }
+    ServiceClass own = service.own();
+    if (own != null) {
+      line("  class: %s", Entry.yamlText(own.type().text()));
+    }
+    if (own != null && own.model() != null) {
+      line("  model: %s", Entry.yamlText(own.model()));
+    }
   }
 
   private void group(PaxosGroup group) {
@@ -158,6 +166,13 @@ final class FabricWriter {
       line("  standby: %s", yaml(group.roles().standby()));
     }
     line("  leader: %s", yaml(group.leader()));
+    ProtocolSource protocol = group.protocol().source();
+    if (protocol != null) {
+      line("  protocol: %s", Entry.yamlText(protocol.text()));
+    }
+    if (!group.protocol().settings().isEmpty()) {
+      line("  settings: %s", group.protocol().settingsYaml());
+    }
     line("  tick: %s", Units.time(group.tickNs()));
     line("  heartbeat: %s ticks", group.heartbeatTicks());
     line("  election: %s..%s ticks", group.electionTicksMin(), group.electionTicksMax());

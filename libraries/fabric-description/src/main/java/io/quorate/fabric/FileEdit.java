@@ -38,7 +38,8 @@ final class FileEdit {
     if (isKey(setting.key(), "paxos.members") && setting.value().matches("\\d{1,9}")) {
       return withFirstMembers(root, Integer.parseInt(setting.value()));
     }
-    Entry edited = set(root, path);
+    boolean isInGroups = isKey(path.getFirst(), "service") && written.services().size() > 1;
+    Entry edited = isInGroups ? withGroups(root, group -> set(group, path)) : set(root, path);
     if (isKey(setting.key(), "paxos.members") && !setting.entry().isTable()) {
       return withHostsOf(edited, texts(setting.entry()));
     }

@@ -32,6 +32,7 @@ import java.util.function.UnaryOperator;
  * @param durability what a member still knows after a crash
  * @param disk of each member, if they are durable
  * @param roles of members that do not vote and learn from the start
+ * @param protocol what the members run
  */
 public record PaxosGroup(
     int id,
@@ -50,7 +51,8 @@ public record PaxosGroup(
     Reads reads,
     Durability durability,
     DiskModel disk,
-    Roles roles) {
+    Roles roles,
+    GroupProtocol protocol) {
 
   /**
    * All of it, in order. {@link Fabric#builder} has named settings and defaults.
@@ -149,7 +151,8 @@ public record PaxosGroup(
         reads,
         durability,
         disk,
-        kept);
+        kept,
+        protocol);
   }
 
   /** A copy with another backup and disk model. */
@@ -171,7 +174,8 @@ public record PaxosGroup(
         reads,
         durability,
         otherDisk,
-        roles);
+        roles,
+        protocol);
   }
 
   /** The same group, with each member at another place. */
@@ -195,12 +199,23 @@ public record PaxosGroup(
         disk,
         new Roles(
             roles.learners().stream().map(place).toList(),
-            roles.standby().stream().map(place).toList()));
+            roles.standby().stream().map(place).toList()),
+        protocol);
   }
 
-  PaxosGroup withId(int other) {
+  /** True if the members run a user's protocol in place of Paxos. */
+  public boolean hasOwnProtocol() {
+    return protocol.source() != null;
+  }
+
+  /** A copy with another protocol and durability. */
+  public PaxosGroup with(GroupProtocol other, Durability kept) {
+    return with(id, other, kept);
+  }
+
+  PaxosGroup with(int otherId, GroupProtocol other, Durability kept) {
     return new PaxosGroup(
-        other,
+        otherId,
         members,
         leader,
         tickNs,
@@ -214,9 +229,10 @@ public record PaxosGroup(
         handBackTicks,
         limits,
         reads,
-        durability,
+        kept,
         disk,
-        roles);
+        roles,
+        other);
   }
 
   /** The same group with other intervals, in ticks, and another window, quorums, limits, reads. */
@@ -246,6 +262,7 @@ public record PaxosGroup(
         answers,
         durability,
         disk,
-        roles);
+        roles,
+        protocol);
   }
 }

@@ -31,6 +31,11 @@ final class PaxosReader {
    *   <dd>The group's id on the wire, 0 to 65535. Default: 1.
    *   <dt>{@code service}
    *   <dd>This group's service, in a list of groups.
+   *   <dt>{@code protocol}
+   *   <dd>Your own protocol as {@code PATH:CLASS}, with paths that start at this file. It needs
+   *       service hosts. Default: {@code paxos}.
+   *   <dt>{@code settings}
+   *   <dd>The values that your protocol reads by name, like {@code {q2: 2}}.
    *   <dt>{@code durability}
    *   <dd>{@code durable} members keep their promises and votes on disk; {@code volatile} ones
    *       recover them from the others. Default: {@code durable}.
@@ -99,6 +104,8 @@ final class PaxosReader {
           "reads",
           "lease",
           "drift",
+          "protocol",
+          "settings",
           "durability",
           "disk",
           Roles.LEARNERS,
@@ -151,7 +158,8 @@ final class PaxosReader {
         window == null
             ? usualSlots
             : (int) Units.count(window, "slots", 1, Limits.WINDOW_SLOTS_MOST);
-    Durability durability = durability(fields, quorums);
+    GroupProtocol protocol = GroupProtocol.read(fields);
+    Durability durability = durability(fields, quorums, protocol);
     return new PaxosGroup(
         group == null ? 1 : (int) Units.count(group, "groups", 0, 65_535),
         members,
@@ -169,7 +177,8 @@ final class PaxosReader {
         new ReadsReader(fields, heartbeatTicks).read(),
         durability,
         DiskModel.read(fields, durability),
-        roles);
+        roles,
+        protocol);
   }
 
   /** An omitted size is the smallest that intersects the other phase's quorums, or a majority. */
@@ -193,7 +202,7 @@ final class PaxosReader {
   }
 
   /** A volatile group needs enough members to recover one, unless it is meant to be lost. */
-  private Durability durability(Fields fields, Quorums quorums) {
+  private Durability durability(Fields fields, Quorums quorums, GroupProtocol protocol) {
     Entry given = fields.get("durability");
     String text = given == null ? "durable" : given.word("durable, or volatile");
     if (given == null || text.equals("durable")) {
@@ -202,7 +211,9 @@ final class PaxosReader {
     if (!text.equals("volatile")) {
       throw given.bad("unknown durability " + Entry.quoted(text), "write durable, or volatile");
     }
-    if (baseline.isReplicated() && quorums.recovery() >= quorums.members()) {
+    if (protocol.source() == null
+        && baseline.isReplicated()
+        && quorums.recovery() >= quorums.members()) {
       throw given.bad(
           "a recovering member needs answers from "
               + quorums.recovery()

@@ -1,6 +1,7 @@
 package io.quorate.fabric;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one address that clients send to, and how ordered packets are delivered.
@@ -12,9 +13,16 @@ import java.util.Locale;
  * @param agree replies of distinct hosts that must agree before the client is answered; 1 for the
  *     first, or {@link #MAJORITY}
  * @param machine the state machine in the switches; unused if packets are delivered
+ * @param own the user's service; null for a built-in one
  */
 public record Service(
-    int ipv4, long mac, int udpPort, Delivery delivery, int agree, Machine machine) {
+    int ipv4,
+    long mac,
+    int udpPort,
+    Delivery delivery,
+    int agree,
+    Machine machine,
+    @Nullable ServiceClass own) {
 
   /** The default of {@code agree}: a majority of the hosts whose switches belong to the group. */
   public static final int MAJORITY = 0;
@@ -27,6 +35,11 @@ public record Service(
   /** How many of so many hosts must send a reply. */
   public int needed(int hosts) {
     return agree == MAJORITY ? hosts / 2 + 1 : agree;
+  }
+
+  /** The same address with another of the user's services, or with the built-in one. */
+  public Service with(@Nullable ServiceClass other) {
+    return new Service(ipv4, mac, udpPort, delivery, agree, machine, other);
   }
 
   public enum Delivery {

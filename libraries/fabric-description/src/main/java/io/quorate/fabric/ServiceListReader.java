@@ -20,11 +20,13 @@ final class ServiceListReader {
   private static final int GROUPS_MAX = 16;
 
   private final Nodes nodes;
+  private final Entry paxos;
   private final Map<Integer, PaxosGroup> groups = new LinkedHashMap<>();
   private final List<@Nullable Entry> services = new ArrayList<>();
 
   ServiceListReader(Nodes nodes, Entry paxos, @Nullable Entry service, Baseline baseline) {
     this.nodes = nodes;
+    this.paxos = paxos;
     PaxosReader reader = new PaxosReader(nodes, baseline);
     if (paxos.isTable()) {
       PaxosGroup only = reader.read(paxos);
@@ -74,8 +76,22 @@ final class ServiceListReader {
               .count();
       Service service = new ServiceReader(services.get(all.size()), (int) hosts).read(addresses);
       all.add(new Tenant(service, group));
+      requireUsableCode(all.getLast(), all.getFirst());
     }
     return all;
+  }
+
+  private void requireUsableCode(Tenant tenant, Tenant first) {
+    if (tenant.group().hasOwnProtocol()
+        && tenant.service().delivery() != Service.Delivery.PACKETS) {
+      throw paxos.bad(
+          "a protocol of your own needs service hosts, which execute what it orders",
+          "use a fabric with `delivery: packets`, such as wan-three");
+    }
+    if (!Objects.equals(tenant.group().protocol().source(), first.group().protocol().source())
+        || !Objects.equals(tenant.service().own(), first.service().own())) {
+      throw paxos.bad("the groups differ in their protocol or service class", "give all the same");
+    }
   }
 
   /** True if the switch or host belongs to some group. */

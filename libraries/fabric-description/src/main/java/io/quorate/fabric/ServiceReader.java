@@ -29,10 +29,16 @@ final class ServiceReader {
    *   <dd>With {@code state machine}: {@code kv}, or in the simulator {@code store}. With {@code
    *       packets}: {@code controller}, which simulates the network controller. Default: {@code
    *       kv}.
+   *   <dt>{@code class}
+   *   <dd>Your own service as {@code PATH:CLASS}, with paths that start at this file. Default: the
+   *       workload's built-in service.
+   *   <dt>{@code model}
+   *   <dd>A class on the same path that defines the correct answers. Default: a single copy of the
+   *       service.
    * </dl>
    */
   private static final List<String> KEYS =
-      List.of("ip", "mac", "port", "delivery", "agree", "machine");
+      List.of("ip", "mac", "port", "delivery", "agree", "machine", "class", "model");
 
   private static final int IPV4_DEFAULT = 0x0a000064; // 10.0.0.100
   private static final int UDP_PORT_DEFAULT = 7_000;
@@ -62,7 +68,19 @@ final class ServiceReader {
     long hardware = mac == null ? addresses.freeMac(ipv4) : addresses.mac(mac);
     int udpPort = port == null ? UDP_PORT_DEFAULT : (int) Units.count(port, "ports", 1, 65_535);
     Service.Delivery delivery = given == null ? Service.Delivery.PACKETS : delivery(given);
-    return new Service(ipv4, hardware, udpPort, delivery, agree(delivery), machine(delivery));
+    return new Service(
+        ipv4, hardware, udpPort, delivery, agree(delivery), machine(delivery), own());
+  }
+
+  private @Nullable ServiceClass own() {
+    Entry type = get("class");
+    Entry model = get("model");
+    if (type == null && model != null) {
+      throw model.bad("a model needs a service of your own", "add its class, or leave it out");
+    }
+    return type == null
+        ? null
+        : new ServiceClass(UserClass.read(type), model == null ? null : model.text("a class"));
   }
 
   private Service.Machine machine(Service.Delivery delivery) {

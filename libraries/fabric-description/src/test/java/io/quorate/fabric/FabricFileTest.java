@@ -51,7 +51,8 @@ class FabricFileTest {
                 7_000,
                 Service.Delivery.PACKETS,
                 Service.MAJORITY,
-                Service.Machine.KEY_VALUE));
+                Service.Machine.KEY_VALUE,
+                null));
     assertThat(fabric.group().leader()).isEqualTo("A");
     assertThat(fabric.group().tickNs()).isEqualTo(1_000_000);
     assertThat(fabric.group().heartbeatTicks()).isEqualTo(10);

@@ -40,7 +40,9 @@ final class FabricRecordsTest {
     refused(
         () -> turned(10, 60, 9, Quorums.majority(3)),
         "the quorums are for a group of 3, but the number of acceptors is 2");
-    refused(() -> GOOD.group().withId(-1), "id of a Paxos group: -1 is not in 0..65535");
+    refused(
+        () -> GOOD.group().with(-1, GroupProtocol.PAXOS, GOOD.group().durability()),
+        "id of a Paxos group: -1 is not in 0..65535");
     refused(() -> new GroupLimits(0, 1, 1), "sessions remembered: 0 is not in 1..2147483647");
   }
 
@@ -62,7 +64,8 @@ final class FabricRecordsTest {
   @Test
   void aService() {
     refused(
-        () -> new Service(1, 1, 65_536, Service.Delivery.PACKETS, 1, Service.Machine.KEY_VALUE),
+        () ->
+            new Service(1, 1, 65_536, Service.Delivery.PACKETS, 1, Service.Machine.KEY_VALUE, null),
         "UDP port of a service: 65536 is not in 1..65535");
   }
 

@@ -55,7 +55,8 @@ public final class RandomFabric {
             port(),
             delivery,
             1 + random.nextInt(answering),
-            isStore ? Service.Machine.STORE : Service.Machine.KEY_VALUE);
+            isStore ? Service.Machine.STORE : Service.Machine.KEY_VALUE,
+            null);
     List<Switch> switches = nodes.stream().map(node -> numbered(node, links)).toList();
     return new Fabric(
         name(),
@@ -195,7 +196,8 @@ public final class RandomFabric {
         reads(delivery, heartbeat),
         forget ? Durability.VOLATILE : Durability.DURABLE,
         forget ? DiskModel.DEFAULT : new DiskModel(latency(), (1 << 16) + random.nextInt(1 << 20)),
-        roles);
+        roles,
+        GroupProtocol.PAXOS);
   }
 
   /** One member votes at least. */

@@ -46,7 +46,8 @@ public interface OrderingProtocol extends Traceable {
 
   /**
    * Called with {@link Feature#READS} when a read arrives, at any member. Pass it to {@link
-   * ProtocolNode#answer} once that is safe, or drop it.
+   * ProtocolNode#answer} once that is safe, or drop it. A client's {@code get} of the workload
+   * {@code kv} comes here, and not to {@link #receive}, if the member has a server.
    *
    * @param read a number that no other read of the run has
    */

@@ -2,6 +2,7 @@ package io.quorate.spi;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -10,7 +11,7 @@ import java.util.stream.IntStream;
 /**
  * The network, disk and clock of a member that runs an {@link OrderingProtocol}. A call that breaks
  * a rule throws, and fails a trial even if the protocol catches that. The methods of a {@link
- * Feature} work only in a trial of a protocol that names it.
+ * Feature} work only for a protocol that names it.
  */
 public interface ProtocolNode {
 
@@ -52,7 +53,8 @@ public interface ProtocolNode {
 
   /**
    * Appends a record to the member's disk. Later actions are deferred until it is durable, and are
-   * discarded if the member stops first.
+   * discarded if the member stops first. With {@code durability: volatile} this does nothing,
+   * except in a trial.
    */
   void save(byte[] record);
 
@@ -67,12 +69,41 @@ public interface ProtocolNode {
 
   /**
    * Sets the member to which this member's switch sends client requests. A member that names itself
-   * also gets the requests of the switches that are no members. At first they all go to the leader
-   * named in the fabric file.
+   * also gets the requests of the switches that are no members; if several do, the one with the
+   * highest id gets them. At first they all go to the leader named in the fabric file.
    */
   void follow(int leader);
 
-  /** Time of the run in nanoseconds. */
+  /**
+   * As {@link #follow(int)}, for an elected leader. A member that names itself gets the requests of
+   * all switches, unless another has a later term. So a leader that is cut off keeps no clients.
+   *
+   * @param term higher for each later leader, and at most 2<sup>31</sup> - 1; 0 for none
+   */
+  default void follow(int leader, long term) {
+    follow(leader);
+  }
+
+  /**
+   * The value of a key under {@code paxos.settings} in the fabric file.
+   *
+   * @throws IllegalArgumentException if there is no such key
+   */
+  default String setting(String name) {
+    String value = settings().get(name);
+    if (value == null) {
+      throw new IllegalArgumentException(
+          "there is no setting " + name + "; the settings are " + settings().keySet());
+    }
+    return value;
+  }
+
+  /** All of {@code paxos.settings}, in the order of their names. */
+  default Map<String, String> settings() {
+    return Collections.emptyMap();
+  }
+
+  /** Nanoseconds on a clock that all members share. It may begin at any value. */
   long nowNs();
 
   /** Random numbers that are the same whenever the run is repeated. */
@@ -128,6 +159,6 @@ public interface ProtocolNode {
   }
 
   private static UnsupportedOperationException unsupported(String method) {
-    return new UnsupportedOperationException(method + " works only in a Trial");
+    return new UnsupportedOperationException(method + " does not work in an exploration");
   }
 }

@@ -2,7 +2,7 @@ package io.quorate.spi;
 
 /**
  * What a protocol tells about itself, for timelines, {@code quorate explain} and a run's page.
- * These methods are called only while a timeline is recorded, and must not change anything. An
+ * These methods must not change anything. Only {@link #slot} is called without a timeline. An
  * exception that one throws is shown in place of its result, and does not fail the run.
  */
 public interface Traceable {

@@ -3,16 +3,19 @@ package io.quorate.testkit;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.report.RunLines;
+import io.quorate.fabric.switchprogram.GroupInvariant;
 import io.quorate.sim.explore.Explored;
 import io.quorate.sim.explore.Explorer;
-import io.quorate.sim.explore.GroupInvariant;
 import io.quorate.sim.explore.SearchScope;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.testkit.origin.TestMethod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -41,6 +44,7 @@ public final class Exploration<P extends OrderingProtocol> {
 
   private final Supplier<? extends P> protocols;
   private final List<GroupInvariant<P, ?>> invariants = new ArrayList<>();
+  private final Map<String, String> settings = new TreeMap<>();
   private int members = 3;
   private int values = 2;
   private int losses;
@@ -116,6 +120,12 @@ public final class Exploration<P extends OrderingProtocol> {
     return this;
   }
 
+  /** Sets what the protocol reads by {@link io.quorate.spi.ProtocolNode#setting}. */
+  public Exploration<P> setting(String name, Object value) {
+    settings.put(name, value.toString());
+    return this;
+  }
+
   /** Also visits the states that cannot change the verdict, to count them. */
   public Exploration<P> withoutReductions() {
     reduces = false;
@@ -149,7 +159,8 @@ public final class Exploration<P extends OrderingProtocol> {
         new SearchScope(members, values, losses, duplicates, reorderings, timeouts, crashes);
     Budget budget = Budget.of(limit).withCancellation(Thread.currentThread()::isInterrupted);
     Explored explored =
-        Explorer.<P>ofProtocol(scope, protocols, List.copyOf(invariants))
+        Explorer.<P>ofProtocol(
+                scope, protocols, List.copyOf(invariants), Collections.unmodifiableMap(settings))
             .run(reduces, budget, _ -> {});
     if (explored.counterexample() != null) {
       Path place = explored.save(directory.resolve(TestMethod.current().shortName() + "-explored"));

@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Saves, shrinks and reports a failed run. */
@@ -32,11 +33,18 @@ final class FailedRun {
   private static final int STORY_SENTENCES = 12;
   private static final int FAULTS_SHOWN = 20;
 
+  /** About half a minute of simulation. A count gives the same result on every machine. */
+  private static final long SHRINKING_EVENTS_MAX = 50_000_000;
+
+  private static final long PROGRESS_EVENTS = SHRINKING_EVENTS_MAX / 5;
+
   private final TrialSettings<?> trial;
   private final SavedRuns saved;
   private final Scenario scenario;
   private final Budget budget;
   private final FirstException thrown = new FirstException();
+  private long runs;
+  private long events;
 
   FailedRun(TrialSettings<?> trial, SavedRuns saved, Scenario scenario, Budget budget) {
     this.trial = trial;
@@ -48,12 +56,7 @@ final class FailedRun {
 
   /** Reports a saved run that still fails. */
   AssertionError again(Path place) {
-    RunResult result =
-        Run.execute(
-            scenario.with(thrown.watch(scenario.application())),
-            Outputs.NONE,
-            Progress.NONE,
-            budget);
+    RunResult result = Run.execute(thrown.watch(scenario), Outputs.NONE, Progress.NONE, budget);
     return error(
         """
         %s still fails as in %s:
@@ -64,10 +67,20 @@ final class FailedRun {
             .formatted(trial.name, place, problem(result), story(place)));
   }
 
+  private RunResult counted(RunResult run) {
+    long before = events;
+    events += run.count(Figure.EVENTS);
+    runs++;
+    if (events / PROGRESS_EVENTS > before / PROGRESS_EVENTS) {
+      System.err.println(trial.name + ": still shrinking, after " + runs + " runs");
+    }
+    return run;
+  }
+
   /** Reports a new failure, followed by its shrunk form. */
   AssertionError found() {
     Path place = saved.place(scenario.seed(), "");
-    RunResult result = keep(scenario.with(thrown.watch(scenario.application())), place);
+    RunResult result = keep(thrown.watch(scenario), place);
     if (result.outcome() != RunResult.Outcome.VIOLATION) {
       saved.remove(place);
       return error(
@@ -95,13 +108,16 @@ final class FailedRun {
     System.err.println(original);
     Duration time = trial.shrinking;
     Budget checks = time == null ? Shrinker.inSteps(budget) : budget;
+    Function<Scenario, RunResult> simulator = Shrinker.simulator(result, checks);
     Shrunk shrunk =
         Shrinker.shrink(
             scenario,
             result,
-            Shrinker.simulator(result, checks),
+            each -> counted(simulator.apply(each)),
             time == null ? Shrinker.RUNS_DEFAULT : Shrinker.RUNS_MAX,
-            time == null ? Budget.unlimitedTime() : Budget.of(time));
+            time == null
+                ? Budget.of(Duration.ofNanos(SHRINKING_EVENTS_MAX)).withClock(() -> events)
+                : Budget.of(time));
     Path smaller = saved.place(scenario.seed(), SavedRuns.SHRUNK);
     RunResult left = keep(shrunk.scenario(), smaller);
     if (shrunk.isFinished() || time == null) {

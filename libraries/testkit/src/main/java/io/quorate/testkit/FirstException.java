@@ -2,21 +2,16 @@ package io.quorate.testkit;
 
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnMachine;
-import io.quorate.fabric.app.OwnProtocol;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.RealServer;
-import io.quorate.spi.Feature;
-import io.quorate.spi.OrderingProtocol;
-import io.quorate.spi.ProtocolNode;
+import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.spi.ServiceContext;
 import io.quorate.spi.StreamService;
 import io.quorate.spi.TextService;
 import io.quorate.spi.TimedService;
-import java.util.List;
-import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Captures the first exception from a user's code, so that the report has its stack trace. */
@@ -28,23 +23,29 @@ final class FirstException {
     return first;
   }
 
-  /** The same application, with its exceptions captured. */
-  Application watch(Application tried) {
-    return switch (tried) {
-      case OwnService service -> watch(service);
-      case OwnMachine machine -> machine.reportingTo(this::note);
-      case Protocol _, ProvidedStore _, OwnProtocol _, RealServer _ -> tried;
-    };
-  }
-
-  private OwnService watch(OwnService tried) {
-    Supplier<? extends OrderingProtocol> protocol = tried.protocol();
-    return new OwnService(
-        () -> watch(tried.copies().get()),
-        tried.requests(),
-        tried.specification(),
-        protocol == null ? null : () -> watch(protocol.get()),
-        tried.source());
+  /** The same scenario, with the exceptions of the user's code captured. */
+  Scenario watch(Scenario tried) {
+    Application watched =
+        switch (tried.application()) {
+          case OwnService own ->
+              new OwnService(
+                  () -> watch(own.copies().get()),
+                  own.requests(),
+                  own.specification(),
+                  own.source());
+          case OwnMachine machine -> machine.reportingTo(this::note);
+          case Protocol _, ProvidedStore _, RealServer _ -> tried.application();
+        };
+    ProtocolCode code = ProtocolCode.of(tried.fabric());
+    return code == null
+        ? tried.with(watched)
+        : tried
+            .with(watched)
+            .with(
+                tried
+                    .fabric()
+                    .withCode(
+                        new ProtocolCode(code.members(), code.invariants(), this::note), null));
   }
 
   private TextService watch(TextService copy) {
@@ -128,65 +129,6 @@ final class FirstException {
       @Override
       public void wake() {
         run(copy::wake);
-      }
-    };
-  }
-
-  private OrderingProtocol watch(OrderingProtocol protocol) {
-    return new OrderingProtocol() {
-      @Override
-      public void start(ProtocolNode node, List<byte[]> saved) {
-        run(() -> protocol.start(node, saved));
-      }
-
-      @Override
-      public void receive(int from, byte[] frame) {
-        run(() -> protocol.receive(from, frame));
-      }
-
-      @Override
-      public String describe(byte[] frame) {
-        return protocol.describe(frame);
-      }
-
-      @Override
-      public long slot(byte[] frame) {
-        return protocol.slot(frame);
-      }
-
-      @Override
-      public String describeRecord(byte[] record) {
-        return protocol.describeRecord(record);
-      }
-
-      @Override
-      public String role() {
-        return protocol.role();
-      }
-
-      @Override
-      public String state() {
-        return protocol.state();
-      }
-
-      @Override
-      public void tick() {
-        run(protocol::tick);
-      }
-
-      @Override
-      public Set<Feature> features() {
-        return protocol.features();
-      }
-
-      @Override
-      public void read(long read) {
-        run(() -> protocol.read(read));
-      }
-
-      @Override
-      public void change(Set<Integer> voters) {
-        run(() -> protocol.change(voters));
       }
     };
   }

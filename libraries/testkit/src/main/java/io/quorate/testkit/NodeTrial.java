@@ -8,6 +8,7 @@ import io.quorate.fabric.campaign.SoakReport;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.paxos.machine.StateMachine;
+import io.quorate.testkit.origin.TrialCode;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -131,7 +132,7 @@ public final class NodeTrial extends TrialSettings<NodeTrial> {
         !faults
             ? scenarios::withoutFaults
             : schedule == null ? scenarios::drawn : scenarios.following(schedule);
-    SoakReport report = new TrialCheck(this, machine, ofSeed).check();
+    SoakReport report = new TrialCheck(this, new TrialCode(machine, null), ofSeed).check();
     return new NodeTrialReport(
         report.done(),
         report.total(Figure.ANSWERED),

@@ -4,13 +4,13 @@ import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.file.BadFile;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.app.Application;
 import io.quorate.fabric.run.OtherVersionsRun;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.trace.TimelineReader;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import io.quorate.testkit.origin.TestMethod;
+import io.quorate.testkit.origin.TrialCode;
 import io.quorate.testkit.origin.TrialOrigin;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,13 +39,13 @@ final class SavedRuns {
   private final TrialSettings<?> trial;
   private final TestMethod test;
   private final String subject;
-  private final Application application;
+  private final TrialCode code;
 
-  SavedRuns(TrialSettings<?> trial, TestMethod test, Application application) {
+  SavedRuns(TrialSettings<?> trial, TestMethod test, TrialCode code) {
     this.trial = trial;
     this.test = test;
     this.subject = trial.subject() + ", " + trial.faultSource();
-    this.application = application;
+    this.code = code;
   }
 
   /** The trial's runs, shrunk ones first. Says on standard error which ones it leaves out. */
@@ -82,7 +82,7 @@ final class SavedRuns {
       TrialOrigin origin = trial.givenName == null ? TrialOrigin.of(run) : null;
       if (origin == null
           || (origin.subject().equals(subject) && origin.test().type().equals(test.type()))) {
-        return Stream.of(new Saved(run, RunDirectory.read(run, application).scenario()));
+        return Stream.of(new Saved(run, code.read(run).scenario()));
       }
       skip(run, "it was saved by " + origin.test().type() + " for " + origin.subject());
     } catch (BadFile | OtherVersionsRun e) {

@@ -1,6 +1,8 @@
 package io.quorate.testkit;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.GroupProtocol;
+import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnService;
@@ -19,17 +21,26 @@ import io.quorate.fabric.measure.Measurement;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.switchprogram.GroupInvariant;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.paxos.Configuration;
 import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.TextService;
+import io.quorate.testkit.origin.TrialCode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +72,8 @@ public final class Trial extends TrialSettings<Trial> {
   private @Nullable Server server;
   private @Nullable Path requestFile;
   private boolean restarts = true;
+  private final List<GroupInvariant<OrderingProtocol, ?>> invariants = new ArrayList<>();
+  private final Map<String, String> settings = new TreeMap<>();
 
   private Trial() {}
 
@@ -132,6 +145,28 @@ public final class Trial extends TrialSettings<Trial> {
     return this;
   }
 
+  /** Sets what the protocol reads by {@link io.quorate.spi.ProtocolNode#setting}. */
+  public Trial setting(String key, Object value) {
+    settings.put(key, value.toString());
+    return this;
+  }
+
+  /**
+   * Adds an invariant over the members of a protocol, which is checked after every step.
+   *
+   * @param <P> the protocol's class
+   * @param view the part of a member that matters, as an immutable value with {@code equals}
+   * @param holds gets the view of each member, in the order of their ids; for a member that is
+   *     down, its last
+   */
+  @SuppressWarnings("unchecked") // A view of another class fails the first run.
+  public <P extends OrderingProtocol, V> Trial invariant(
+      String title, Function<P, ? extends V> view, Predicate<? super List<V>> holds) {
+    invariants.add(
+        new GroupInvariant<OrderingProtocol, V>(title, each -> view.apply((P) each), holds));
+    return this;
+  }
+
   /**
    * Leaves out the random faults that end a member's process, for a protocol that saves nothing.
    * Members are still paused and cut off.
@@ -186,9 +221,9 @@ public final class Trial extends TrialSettings<Trial> {
    *     was answered
    */
   public TrialReport check() {
-    Application application = server == null ? ownService() : realServer(server);
-    SoakReport report = new TrialCheck(this, application, scenarios(application)).check();
-    requireFeaturesUsed(application, report);
+    TrialCode code = code();
+    SoakReport report = new TrialCheck(this, code, scenarios(code.application())).check();
+    requireFeaturesUsed(report);
     return new TrialReport(
         report.done(), report.total(Figure.ANSWERED), report.total(Figure.FAULTS));
   }
@@ -206,21 +241,44 @@ public final class Trial extends TrialSettings<Trial> {
     if (!givenRequests.isEmpty()) {
       throw new IllegalArgumentException("a list of requests has no rate; pass a function instead");
     }
-    Application application = server == null ? ownService() : realServer(server);
+    TrialCode code = code();
     Workload workload = Workload.parse("kv:" + load);
     FaultSchedule written =
         schedule != null && faults ? FaultFile.read(schedule, fabric) : FaultSchedule.NONE;
     LongFunction<Scenario> calm =
-        seed -> new Scenario(fabric, workload, written, seed, duration.toNanos(), application);
-    return new TrialCheck(this, application, calm).measure();
+        seed ->
+            new Scenario(fabric, workload, written, seed, duration.toNanos(), code.application());
+    return new TrialCheck(this, code, calm).measure();
+  }
+
+  /** Also puts the protocol and its settings into the fabric. */
+  private TrialCode code() {
+    if (protocol == null && fabric.ownProtocol() != null) {
+      protocol = Objects.requireNonNull(ProtocolCode.of(fabric)).members();
+    }
+    if (protocol == null && !(invariants.isEmpty() && settings.isEmpty())) {
+      throw new IllegalArgumentException("invariants and settings need a protocol of your own");
+    }
+    TrialCode code =
+        new TrialCode(
+            server == null ? ownService() : realServer(server),
+            protocol == null ? null : new ProtocolCode(protocol, List.copyOf(invariants), _ -> {}));
+    fabric = code.applyTo(fabric).withGroups(this::withSettings);
+    return code;
+  }
+
+  private PaxosGroup withSettings(PaxosGroup group) {
+    SortedMap<String, String> all = new TreeMap<>(group.protocol().settings());
+    all.putAll(settings);
+    return group.with(new GroupProtocol(group.protocol().source(), all), group.durability());
   }
 
   /** Every run demands an answer to a read, but snapshots and changes need the right faults. */
-  private void requireFeaturesUsed(Application application, SoakReport report) {
+  private void requireFeaturesUsed(SoakReport report) {
     if (!faults || schedule != null || report.done() < RUNS_FOR_FEATURES) {
       return;
     }
-    Set<Feature> features = application.features();
+    Set<Feature> features = ProtocolCode.features(fabric);
     if (features.contains(Feature.SNAPSHOTS) && report.total(Figure.SNAPSHOTS) == 0) {
       throw InconclusiveTrial.of(name, "no snapshot was restored; take one every few slots");
     }
@@ -277,8 +335,7 @@ public final class Trial extends TrialSettings<Trial> {
             : specification == null ? RequestCounter::new : () -> new ModelService<>(specification);
     TextService first = services.get();
     OwnService service =
-        new OwnService(
-            services, requests == null ? first::request : requests, specification, protocol, null);
+        new OwnService(services, requests == null ? first::request : requests, specification, null);
     service.requireClock(fabric);
     return service;
   }
@@ -312,26 +369,13 @@ public final class Trial extends TrialSettings<Trial> {
   }
 
   private Scenario allowed(Scenario drawn) {
-    boolean hasChanges = drawn.application().features().contains(Feature.CHANGES);
-    return drawn.with(
-        new FaultSchedule(
-            drawn.faults().faults().stream().filter(each -> isAllowed(each, hasChanges)).toList()));
+    List<TimedFault> all = ProtocolCode.suiting(fabric, drawn.faults()).faults();
+    return drawn.with(new FaultSchedule(all.stream().filter(this::isAllowed).toList()));
   }
 
-  /**
-   * Filters random faults. A user's protocol has no interface for leadership transfer, and cannot
-   * survive data loss unless it was designed to.
-   */
-  private boolean isAllowed(TimedFault timed, boolean hasChanges) {
-    if (!restarts && FaultEffect.LOSES_MEMORY.isOf(timed.fault())) {
-      return false;
-    }
-    return switch (timed.fault()) {
-      case Fault.Reconfigure _ -> faults && (protocol == null || hasChanges);
-      case Fault.Disturb _ -> true;
-      case Fault.HandOver _ -> faults && protocol == null;
-      default -> faults && (protocol == null || !FaultEffect.HARMS_DISK.isOf(timed.fault()));
-    };
+  private boolean isAllowed(TimedFault timed) {
+    return timed.fault() instanceof Fault.Disturb
+        || (faults && (restarts || !FaultEffect.LOSES_MEMORY.isOf(timed.fault())));
   }
 
   @Override

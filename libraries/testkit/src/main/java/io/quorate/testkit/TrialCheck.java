@@ -23,6 +23,7 @@ import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.server.ModelFailure;
 import io.quorate.testkit.origin.TestCall;
 import io.quorate.testkit.origin.TestMethod;
+import io.quorate.testkit.origin.TrialCode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -53,15 +54,15 @@ final class TrialCheck {
   private @Nullable RunResult firstResult;
 
   /** {@code scenarios} gives the scenario of a seed, on several threads at once. */
-  TrialCheck(TrialSettings<?> trial, Application application, LongFunction<Scenario> scenarios) {
+  TrialCheck(TrialSettings<?> trial, TrialCode code, LongFunction<Scenario> scenarios) {
     this.trial = trial;
     this.scenarios = scenarios;
     TestMethod test = TestCall.test();
     trial.name = trial.givenName == null ? defaultName(test) : trial.givenName;
-    TestCall.reached(trial.name, application);
-    this.saved = new SavedRuns(trial, test, application);
+    TestCall.reached(trial.name, code);
+    this.saved = new SavedRuns(trial, test, code);
     if (trial.asksKnossos) {
-      if (!application.hasModel()) {
+      if (!code.application().hasModel()) {
         throw new IllegalArgumentException(
             "this trial has no model that Knossos could use; call model(...)");
       }

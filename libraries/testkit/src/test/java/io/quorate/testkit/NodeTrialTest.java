@@ -390,7 +390,7 @@ class NodeTrialTest {
     // Each failing run waits for the liveness bound, so the search gets few of them.
     OwnMachine stock =
         new OwnMachine(Stock::new, _ -> new byte[] {'1'}, null, null, false, _ -> {});
-    Scenario saved = RunDirectory.read(runs.resolve("down-1"), stock).scenario();
+    Scenario saved = RunDirectory.read(runs.resolve("down-1"), stock, same -> same).scenario();
     Budget unlimited = Budget.unlimitedTime();
     RunResult result = Run.execute(saved, Outputs.NONE, Progress.NONE, unlimited);
     Shrunk shrunk =

@@ -65,7 +65,7 @@ final class TrialNamesTest {
 
     Path run = runs.resolve("TrialNamesTest.cases" + number + "-1");
     TrialOrigin origin = Objects.requireNonNull(TrialOrigin.of(run));
-    assertThatThrownBy(() -> TestCall.application(origin, getClass().getClassLoader()))
+    assertThatThrownBy(() -> TestCall.code(origin, getClass().getClassLoader()))
         .hasMessageContaining("because it has parameters")
         .hasMessageEndingWith(
             "mvn test -Dtest='io.quorate.testkit.TrialNamesTest#cases' -Dquorate.seed=1");
@@ -98,7 +98,7 @@ final class TrialNamesTest {
         """);
     TrialOrigin origin = Objects.requireNonNull(TrialOrigin.of(runs));
 
-    assertThatThrownBy(() -> TestCall.application(origin, getClass().getClassLoader()))
+    assertThatThrownBy(() -> TestCall.code(origin, getClass().getClassLoader()))
         .hasMessage(
             "A.b: the class path does not have p.A; to repeat the trial, run mvn test"
                 + " -Dtest='p.A#b' -Dquorate.seed=-4");

@@ -2,6 +2,7 @@ package io.quorate.ovs.launch;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultEffect;
@@ -10,6 +11,7 @@ import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.hosts.supervision.HostStatus;
 import io.quorate.node.log.LogOptions;
+import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.ProcessStatus;
@@ -186,10 +188,18 @@ public final class FabricProcesses implements SwitchProcesses {
       }
       return live.switches().stream()
           .flatMap(each -> status(each.name()).instances().stream())
-          .anyMatch(instance -> instance.nextSlot() > 0);
+          .anyMatch(this::hasOrdered);
     } catch (TopologyException silent) {
       return true;
     }
+  }
+
+  /** A user's protocol may fill slots without a request, as Raft does after each election. */
+  private boolean hasOrdered(InstanceStatus instance) {
+    Fabric fabric = live.fabric().perService().get(instance.serviceIndex());
+    return fabric.ownProtocol() != null && fabric.service().delivery() == Service.Delivery.PACKETS
+        ? instance.hosts().stream().anyMatch(host -> host.packets() + host.behind() > 0)
+        : instance.nextSlot() > 0;
   }
 
   private boolean haveHostsEvents() {
@@ -235,6 +245,7 @@ public final class FabricProcesses implements SwitchProcesses {
       killAll();
       Files.deleteIfExists(RunFile.PARTICIPANTS.in(directory));
       Files.deleteIfExists(RunFile.UNTAPPED.in(directory));
+      Files.deleteIfExists(RunFile.FAILURE.in(directory));
       Files.deleteIfExists(RunFile.LIMITS.in(directory));
       for (RunFile kept :
           List.of(

@@ -41,7 +41,7 @@ public final class NewLogs {
         files.create(serviceIndex, registers);
         InstanceMachine.Position position =
             new InstanceMachine.Position(fabric, serviceIndex, each.name());
-        if (position.isDurable()) {
+        if (position.isDurable() && fabric.ownProtocol() == null) {
           Registers.joinCluster(files.openRegisters(serviceIndex, registers), clusterId);
           write(
               Bootstrap.newGroup(replicas.config(each.name()), clusterId),

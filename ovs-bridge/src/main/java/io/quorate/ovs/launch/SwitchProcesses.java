@@ -132,8 +132,11 @@ public interface SwitchProcesses {
                 isLed(all.stream().map(each -> each.instance(serviceIndex)).toList()));
   }
 
-  /** A leader that is handing over does not count. */
-  private static boolean isLed(List<InstanceStatus> instances) {
+  /** A leader that is handing over does not count. A user's protocol may have several leaders. */
+  private boolean isLed(List<InstanceStatus> instances) {
+    if (fabric().ownProtocol() != null) {
+      return instances.stream().allMatch(each -> each.node() == 0 || each.trusts() > 0);
+    }
     InstanceStatus leader =
         instances.stream()
             .filter(each -> each.leads() && !each.handsOver())

@@ -12,6 +12,7 @@ import io.quorate.ovs.topology.FileLocks;
 import io.quorate.ovs.topology.NetworkInterface;
 import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunFiles;
 import io.quorate.ovs.topology.RunUser;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;
@@ -127,7 +128,7 @@ public final class AttachedFabric implements Deployment {
     try {
       RunUser.closeToOthers(directory);
       Files.createDirectories(RunFile.LOGS.in(directory));
-      Files.writeString(RunFile.DESCRIPTION.in(directory), FabricFile.write(fabric));
+      new RunFiles(directory).describe(fabric);
     } catch (IOException e) {
       throw new TopologyException("cannot write to " + directory + ": " + e.getMessage(), e);
     }

@@ -2,6 +2,7 @@ package io.quorate.ovs.mininet;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.base.file.TextFile;
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricSetting;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ public record AttachedSettings(List<String> texts) {
   private static final List<String> CHOICES = List.of(MEMBERS, LEADER, DURABILITY);
 
   private static final String OTHERS =
-      "cost(\\.\\w+)?|paxos\\.(?!members|leader|durability|standby|learners|group|service|backup).+";
+      "cost(\\.\\w+)?|service\\.(class|model|agree)|paxos\\.(?!members|leader|durability|standby|learners|group|service|backup).+";
 
   /** Stands in for the network, so that a mistake is found before Mininet is touched. */
   private static final TextFile ANY_GROUP =
@@ -31,7 +32,7 @@ public record AttachedSettings(List<String> texts) {
           """
           fabric: any
           switches: [a, b, c, d, e]
-          hosts: [{client: x, on: a}, {service-host: y, on: a}]
+          hosts: [{client: x, on: a}, {service-hosts: [h1, h2, h3, h4, h5, h6, h7, h8, h9], on: a}]
           links: [{between: [a, b]}, {between: [a, c]}, {between: [a, d]}, {between: [a, e]}]
           paxos: {members: [a, b, c, d, e]}
           """);
@@ -49,6 +50,11 @@ public record AttachedSettings(List<String> texts) {
     }
     var _ = FabricSetting.read(ANY_GROUP, edits);
     return edits;
+  }
+
+  /** A fabric that has the protocol and the service of these settings. */
+  public Fabric sample() {
+    return FabricSetting.read(ANY_GROUP, ofFile());
   }
 
   /** A list of members replaces {@code --switches}, and a number keeps the first of them. */

@@ -3,6 +3,7 @@ package io.quorate.ovs.replay;
 import io.quorate.fabric.observe.Agreement;
 import io.quorate.fabric.observe.DeliveryOrder;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.switchprogram.BrokenRule;
 import io.quorate.fabric.tally.SlotLog;
 import io.quorate.paxos.Effect;
 import java.util.HashMap;
@@ -24,12 +25,14 @@ final class GroupObservers {
   private final Map<Integer, Integer> lives = new HashMap<>();
   private final int group;
   private final SlotLog slots;
+  private final ViolationSink report;
 
   private long undelivered;
 
   GroupObservers(ViolationSink report, int group, SlotLog slots) {
     this.group = group;
     this.slots = slots;
+    this.report = report;
     this.agreement = new Agreement(report);
     this.order = new DeliveryOrder(report);
   }
@@ -63,6 +66,10 @@ final class GroupObservers {
       agreement.delivered(node, delivery);
       order.delivered(node, delivery);
       next.put(node, delivery.nextSlot());
+    }
+
+    void failed(Throwable thrown) {
+      report.violation(BrokenRule.of(thrown).breach().by(node));
     }
 
     void installed(Effect.Installed installed) {

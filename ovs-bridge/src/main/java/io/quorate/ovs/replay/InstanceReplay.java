@@ -185,6 +185,7 @@ final class InstanceReplay implements AutoCloseable {
             started.incarnation(),
             position.isDurable() ? disk : null,
             null,
+            false,
             MappedRegisters.copyOf(started.registers()),
             new ReplayOutput(),
             InstanceMachine.Recorder.NONE);
@@ -213,7 +214,7 @@ final class InstanceReplay implements AutoCloseable {
         inputs,
         digests,
         now == null ? 0 : now.digest(),
-        replica == null ? -1 : replica.nextSlot(),
+        now == null || position.node() == 0 ? -1 : now.instance().nextSlot(),
         replica == null ? 0 : replica.stateDigest(),
         difference,
         ended,
@@ -235,6 +236,11 @@ final class InstanceReplay implements AutoCloseable {
     @Override
     public void leaderChanged(int leader, Ballot ballot) {
       trace.leaderChanged(leader, ballot);
+    }
+
+    @Override
+    public void failed(Throwable thrown) {
+      life.failed(thrown);
     }
 
     @Override

@@ -7,7 +7,10 @@ import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.server.DuplicateRequestCache;
+import io.quorate.fabric.switchprogram.Labels;
+import io.quorate.fabric.switchprogram.LongMessages;
 import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Detail;
@@ -18,6 +21,7 @@ import io.quorate.ovs.switchprocess.InstanceMachine;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
+import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.EtherType;
@@ -48,6 +52,7 @@ final class ReplayTrace {
 
   private final Fabric fabric;
   private final TraceLog timeline;
+  private final @Nullable Labels protocol;
   private final Map<Long, String> names = new HashMap<>();
   private final LinkedHashMap<ByteBuffer, Departure> departures = new LinkedHashMap<>();
   private long nowNs;
@@ -55,6 +60,8 @@ final class ReplayTrace {
   ReplayTrace(Fabric fabric, TraceLog timeline) {
     this.fabric = fabric;
     this.timeline = timeline;
+    ProtocolCode code = ProtocolCode.of(fabric);
+    this.protocol = code == null ? null : new Labels(code.members().get());
     fabric.hosts().forEach(host -> names.put(host.mac(), host.name()));
     for (Fabric service : fabric.perService()) {
       PaxosGroup group = service.group();
@@ -79,6 +86,12 @@ final class ReplayTrace {
 
   Instance of(InstanceMachine.Position position) {
     return new Instance(position);
+  }
+
+  private String type(Envelope envelope) {
+    return protocol != null && envelope.message() instanceof Message.Custom frame
+        ? new LongMessages().label(envelope.sender(), frame, protocol)
+        : EtherType.of(envelope.message()).toString();
   }
 
   /** Flows may rewrite a frame's addresses on its way. */
@@ -121,7 +134,7 @@ final class ReplayTrace {
                 from,
                 PaxosLabels.slot(message),
                 PaxosLabels.ballot(message),
-                EtherType.of(message) + suffix,
+                type(read.envelope()) + suffix,
                 new Detail(sentNs, from, name, requests(message), "", "")));
       }
     }

@@ -32,9 +32,12 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
   }
 
   public boolean isFine() {
-    return isExecuted()
-        && violations.isEmpty()
-        && instances.stream().allMatch(ReplayReport::agrees);
+    return isSame() && violations.isEmpty();
+  }
+
+  /** True if every recording was executed, and gave its digests again. */
+  public boolean isSame() {
+    return isExecuted() && instances.stream().allMatch(ReplayReport::agrees);
   }
 
   /** False if some recording was only read, so that nothing has checked it. */
@@ -52,6 +55,12 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
    * @param timeline receives the events with the recordings' own times
    */
   public static ReplayedRun of(Path fabricFile, Path inputs, SlotLog slots, TraceLog timeline) {
+    return of(FabricFile.read(fabricFile), fabricFile, inputs, slots, timeline);
+  }
+
+  /** As above, with a fabric that may have other classes than its file. */
+  public static ReplayedRun of(
+      Fabric fabric, Path fabricFile, Path inputs, SlotLog slots, TraceLog timeline) {
     String text;
     List<Path> logs;
     try (Stream<Path> files = Files.list(inputs)) {
@@ -66,7 +75,6 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
       throw BadFile.whole(
           inputs.toString(), "cannot be read: " + e.getMessage(), "name a live run's directory");
     }
-    Fabric fabric = FabricFile.parse(TextFile.read(fabricFile));
     List<String> violations = new ArrayList<>();
     ReplayTrace trace = new ReplayTrace(fabric, timeline);
     List<GroupObservers> groups =

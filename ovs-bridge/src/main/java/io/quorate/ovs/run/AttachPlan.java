@@ -7,7 +7,7 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.measure.MeasureOptions;
-import io.quorate.fabric.server.ServiceSource;
+import io.quorate.fabric.server.UserClasses;
 import io.quorate.fabric.traffic.Datagram;
 import io.quorate.fabric.traffic.ObservedTraffic;
 import java.io.File;
@@ -48,7 +48,7 @@ public record AttachPlan(
           throw BadFile.whole(
               "--model " + model, "no such model", "write kv, memcached, none or PATH:CLASS");
         }
-        Model<?> loaded = ServiceSource.loadModel(model);
+        Model<?> loaded = UserClasses.model(model);
         yield datagrams -> ObservedTraffic.of(datagrams, loaded);
       }
     };

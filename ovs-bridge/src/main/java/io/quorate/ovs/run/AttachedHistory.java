@@ -4,6 +4,8 @@ import io.quorate.base.text.Printable;
 import io.quorate.check.history.History;
 import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.client.ClientProcesses;
@@ -30,11 +32,14 @@ final class AttachedHistory {
 
   /** {@code ofClients} is null if only the user's clients ran. */
   AttachedHistory(
-      AttachPlan plan, PortRecorder.Recorded recorded, @Nullable List<History> ofClients) {
+      AttachPlan plan,
+      Application application,
+      PortRecorder.Recorded recorded,
+      @Nullable List<History> ofClients) {
     this.plan = plan;
     Workload workload = plan.workload();
     ObservedTraffic traffic =
-        workload == null
+        workload == null || application instanceof OwnService
             ? plan.reader().apply(recorded.datagrams())
             : ObservedTraffic.of(recorded.datagrams(), workload.protocol());
     long requests = recorded.datagrams().stream().filter(Datagram::request).count();
@@ -53,7 +58,7 @@ final class AttachedHistory {
     if (ofClients != null && workload != null && isClientsHistoryBetter(recorded, workload)) {
       histories = ofClients;
       recordedBy = workload;
-      model = workload.protocol().model();
+      model = application.model();
       return;
     }
     histories = List.of(traffic.history());

@@ -1,7 +1,7 @@
 package io.quorate.ovs.run;
 
 import io.quorate.check.history.History;
-import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -34,6 +34,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -215,6 +216,7 @@ public final class AttachedRun {
   private boolean isOver() {
     boolean over =
         observer.isCancelled()
+            || faults.progress().failure().isPresent()
             || !attached.isPresent()
             || !attached.orderedLinks().disorder().isEmpty();
     if (over && elapsedNs == 0) {
@@ -229,7 +231,7 @@ public final class AttachedRun {
             attached.fabric(), workload, plan.faults(), plan.seed(), plan.durationNs());
     LiveLoad load = faults.load(scenario, outside::obstacle);
     load.run(
-        new LiveClients(attached, workload, "", plan.seed(), directory.resolve("clients")),
+        new LiveClients(attached, workload, plan.seed(), directory.resolve("clients")),
         this::begin,
         this::isOver,
         () -> attached.tree().awaitSettled(observer));
@@ -250,8 +252,9 @@ public final class AttachedRun {
         };
     faults.player().play(plan.faults(), begin(), Long.MAX_VALUE, poll, this::isOver);
     GroupProgress progress = faults.progress();
+    progress.failure().ifPresent(problems::add);
     long slot = progress.nextSlots().values().stream().findFirst().orElse(0L);
-    String obstacle = outside.obstacle();
+    String obstacle = problems.isEmpty() ? outside.obstacle() : "your code has thrown";
     if (!Wait.atMost(
         obstacle.isEmpty() ? CATCH_UP_TIMEOUT : OBSTRUCTED_TIMEOUT,
         "the members to catch up",
@@ -289,7 +292,7 @@ public final class AttachedRun {
         load == null
             ? null
             : LiveLoad.histories(attached.fabric().hosts(), directory.resolve("clients"), 0);
-    AttachedHistory observed = new AttachedHistory(plan, recorded, ofClients);
+    AttachedHistory observed = new AttachedHistory(plan, application(), recorded, ofClients);
     figures.putIfAbsent(Label.OPERATIONS.word(), observed.operations());
     figures.put(Label.SLOTS.word(), progress.positions());
     figures.computeIfAbsent(Label.FAST_PATH.word(), _ -> progress.fastPath());
@@ -340,13 +343,14 @@ public final class AttachedRun {
       load.addLostFrames(counters.lost());
       ending.add(RunLines.repeated(load.repeated()));
     }
-    Workload workload = plan.workload();
     ending.add(
         new LiveSettings(attached.fabric(), LinkMode.EMULATED, LaunchOptions.of(attached))
-            .ignored(
-                IgnoredSettings.Driver.ATTACHED,
-                workload,
-                workload == null ? Protocol.KEY_VALUE : workload.protocol()));
+            .ignored(IgnoredSettings.Driver.ATTACHED, plan.workload(), application()));
+  }
+
+  private Application application() {
+    return Application.of(
+        attached.fabric(), Objects.requireNonNullElse(plan.workload(), Workload.DEFAULT));
   }
 
   private Load asked(@Nullable LiveLoad load, History history) {

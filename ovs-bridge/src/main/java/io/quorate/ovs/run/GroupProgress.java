@@ -13,13 +13,17 @@ import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
+import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.topology.SlowWait;
+import io.quorate.ovs.topology.UserFailure;
 import io.quorate.ovs.topology.Wait;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -63,8 +67,25 @@ public final class GroupProgress {
   private List<InstanceStatus> members(Collection<ProcessStatus> all, int serviceIndex) {
     return all.stream()
         .map(each -> each.instance(serviceIndex))
-        .filter(each -> operators.isMember(serviceIndex, each.node()))
+        .filter(each -> operators.isMember(serviceIndex, each.node()) && decides(each))
         .toList();
+  }
+
+  /** A member of a user's protocol need not decide if it has no server. */
+  private boolean decides(InstanceStatus member) {
+    return fabric.ownProtocol() == null || member.nextSlot() > 0 || !member.hosts().isEmpty();
+  }
+
+  /** What the user's protocol or service has thrown, in any process. */
+  Optional<String> failure() {
+    Path directory = processes.runDirectory();
+    Stream<Path> ofSwitches =
+        fabric.switches().stream().map(each -> new SwitchFiles(directory, each.name()).own());
+    return fabric.classes().isEmpty()
+        ? Optional.empty()
+        : Stream.concat(Stream.of(directory), ofSwitches)
+            .flatMap(each -> new UserFailure(each).read().stream())
+            .findFirst();
   }
 
   /** The highest next slot of each group. */

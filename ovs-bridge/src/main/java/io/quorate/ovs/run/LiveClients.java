@@ -11,6 +11,7 @@ import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.UserFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -33,8 +34,7 @@ public final class LiveClients implements LiveLoad.Clients {
   private final Writer commands;
 
   /** Starts the process idle. For {@code service} see {@link LaunchOptions}. */
-  public LiveClients(
-      Deployment live, Workload workload, String service, long seed, Path directory) {
+  public LiveClients(Deployment live, Workload workload, long seed, Path directory) {
     this.live = live;
     this.hosts =
         (int)
@@ -45,8 +45,7 @@ public final class LiveClients implements LiveLoad.Clients {
     // Inside a namespace of the fabric, teardown finds the process even if it is unregistered.
     command.add(SystemPrograms.ofThisProcess().demand("nsenter").toString());
     command.addAll(List.of("--net=" + live.switchNamespace(), "--"));
-    command.addAll(
-        ProcessCommands.clients(live.runDirectory(), workload, service, seed, directory));
+    command.addAll(ProcessCommands.clients(live.runDirectory(), workload, seed, directory));
     try {
       this.process =
           new ProcessBuilder(command)
@@ -81,7 +80,10 @@ public final class LiveClients implements LiveLoad.Clients {
       return statuses;
     } catch (IOException e) {
       throw new TopologyException(
-          "the clients do not answer (" + e.getMessage() + "); see " + log(live), e);
+          new UserFailure(live.runDirectory())
+              .read()
+              .orElse("the clients do not answer (" + e.getMessage() + "); see " + log(live)),
+          e);
     }
   }
 

@@ -92,10 +92,12 @@ public final class LiveLoad {
    *
    * @param idle the clients, which are closed when they have finished
    * @param begin called when the clients are ready; returns the time from which the run counts
-   * @param cancelled true ends the load phase early
+   * @param interrupted true ends the load phase early
    * @param recovery waits for what the network itself needs after its faults have ended
    */
-  public void run(Clients idle, LongSupplier begin, BooleanSupplier cancelled, Runnable recovery) {
+  public void run(
+      Clients idle, LongSupplier begin, BooleanSupplier interrupted, Runnable recovery) {
+    BooleanSupplier cancelled = () -> interrupted.getAsBoolean() || progress.failure().isPresent();
     try (Clients clients = idle) {
       long originNs = begin.getAsLong();
       var _ = clients.all("start");
@@ -118,6 +120,7 @@ public final class LiveLoad {
       awaitCaughtUp();
     }
     awaitHosts();
+    progress.failure().ifPresent(problems::add);
   }
 
   /** True if the clients have finished, or no service host is left. */
@@ -205,6 +208,9 @@ public final class LiveLoad {
 
   /** Besides what the caller knows of, an unreplicated service does not survive a restart. */
   private String obstacle() {
+    if (progress.failure().isPresent()) {
+      return "your code has thrown";
+    }
     Fabric fabric = scenario.fabric();
     boolean isLost =
         !fabric.baseline().isReplicated()

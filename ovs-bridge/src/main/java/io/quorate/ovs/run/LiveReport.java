@@ -107,7 +107,7 @@ public final class LiveReport {
         replay(replayed)
             .with(
                 "replay",
-                replayed.isFine() ? "same" : replayed.isExecuted() ? "different" : "not executed"),
+                replayed.isSame() ? "same" : replayed.isExecuted() ? "different" : "not executed"),
         violations(replayed).with("violations", replayed.violations()),
         Line.field("logs", logs(replayed)));
   }
@@ -247,7 +247,7 @@ public final class LiveReport {
         counted(logs.size(), "log"),
         counted(logs.stream().mapToLong(ReplayReport::inputs).sum(), "input"),
         counted(logs.stream().mapToLong(ReplayReport::digests).sum(), "digest"),
-        replayed.isFine()
+        replayed.isSame()
             ? "all the same as recorded"
             : replayed.isExecuted() ? "DIFFERS" : "read but not executed");
   }

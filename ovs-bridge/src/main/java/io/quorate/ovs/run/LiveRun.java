@@ -85,7 +85,7 @@ public final class LiveRun {
     } else if (processes.isUsed()) {
       restart = "they have state from before this run";
     } else if (!launch.equals(wanted)) {
-      restart = "the service has changed";
+      restart = "the workload needs other options";
     } else if (!ServersMain.tapsHosts(live)) {
       restart = "the hosts' packets must be recorded";
     }
@@ -191,12 +191,7 @@ public final class LiveRun {
     Consumer<Runnable> work =
         beginProbes ->
             load.run(
-                new LiveClients(
-                    live,
-                    scenario.workload(),
-                    LaunchOptions.of(live).service(),
-                    scenario.seed(),
-                    clients),
+                new LiveClients(live, scenario.workload(), scenario.seed(), clients),
                 () -> begin(sampling, beginProbes),
                 () -> false,
                 () -> {});

@@ -17,6 +17,8 @@ import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.scenario.ProgramVersion;
+import io.quorate.fabric.tally.SlotLog;
+import io.quorate.fabric.trace.TraceLog;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.topology.RunFile;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * What a live run leaves behind:
@@ -33,6 +36,7 @@ import java.util.function.Function;
  * <pre>
  *   live.json        what was run, and the verdict
  *   fabric.yaml      the fabric as it was
+ *   classes/         the user's classes that it names
  *   faults.yaml      the fault schedule
  *   history.edn, history.jsonl    as a simulated run's; history-2.edn of a further group
  *   requests.csv     the times of each request
@@ -158,30 +162,38 @@ public final class LiveRunDirectory implements AutoCloseable {
     return lines;
   }
 
-  /** What was run. The default workload stands for clients that were the user's. */
+  /** What was run. The default workload stands for clients that were the user's. Loads no class. */
   public static LiveScenario scenario(Path directory) {
     Fabric fabric = fabric(directory);
-    String workload = field(directory, "workload", "");
+    String text = field(directory, "workload", "");
+    Workload workload = Workload.parse(text.isEmpty() ? "kv" : text);
     return new LiveScenario(
         fabric,
-        Workload.parse(workload.isEmpty() ? "kv" : workload),
+        workload,
         FaultFile.parse(TextFile.read(directory.resolve(FAULTS)), fabric),
         read(directory, fields -> fields.has("seed") ? fields.number("seed") : 1L),
-        read(directory, fields -> fields.number("duration-ns")));
+        read(directory, fields -> fields.number("duration-ns")),
+        workload.protocol());
   }
 
   public static Fabric fabric(Path directory) {
     return FabricFile.parse(TextFile.read(directory.resolve(FABRIC)));
   }
 
-  public static ReplayedRun replay(Path directory) {
+  /** {@code code} may give the fabric another class path. */
+  public static ReplayedRun replay(Path directory, UnaryOperator<Fabric> code) {
     if (!fabric(directory).hasPaxos()) {
       throw BadFile.whole(
           directory.toString(),
           "a live run without Paxos records nothing to replay",
           "repeat it with its fabric.yaml and faults.yaml");
     }
-    return ReplayedRun.of(directory.resolve(FABRIC), RunFile.INPUTS.in(directory));
+    return ReplayedRun.of(
+        code.apply(fabric(directory)),
+        directory.resolve(FABRIC),
+        RunFile.INPUTS.in(directory),
+        SlotLog.NONE,
+        TraceLog.NONE);
   }
 
   /** Writes the results, moves the directory to its final name and returns the report. */

@@ -2,7 +2,6 @@ package io.quorate.ovs.run;
 
 import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
@@ -10,7 +9,6 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.scenario.LivenessBound;
-import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.ServersMain;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.TopologyException;
@@ -46,32 +44,21 @@ public record LiveScenario(
     this(fabric, workload, faults, seed, durationNs, application, MeasureOptions.DEFAULT);
   }
 
-  /** Uses the built-in service that the workload names. */
+  /** Uses the service that the fabric or the workload names. */
   public LiveScenario(
       Fabric fabric, Workload workload, FaultSchedule faults, long seed, long durationNs) {
-    this(fabric, workload, faults, seed, durationNs, workload.protocol());
-  }
-
-  /** The user's service, as servers are told to load it; empty for the built-in one. */
-  public String ownService() {
-    if (!(application instanceof OwnService own) || own.source() == null) {
-      return "";
-    }
-    if (fabric.service().delivery() == Service.Delivery.STATE_MACHINE) {
-      throw BadFile.whole(
-          "--service " + own.source().service(),
-          fabric.name() + " has no service hosts, and live switches run only the built-in services",
-          "use a fabric with `delivery: packets`");
-    }
-    return own.source().fromAnywhere();
+    this(
+        fabric,
+        workload,
+        faults,
+        seed,
+        durationNs,
+        fabric.ownService() == null ? workload.protocol() : Application.of(fabric, workload));
   }
 
   /** The options that this scenario needs of a fabric's processes. */
   public LaunchOptions launch(LaunchOptions given) {
-    HostOptions hosts = given.hosts().forClients(application);
-    return given
-        .withServers(given.server(), ownService())
-        .withHosts(OwnService.isTimed(application) ? hosts.underTheLogsClock() : hosts);
+    return given.withHosts(given.hosts().forClients(application));
   }
 
   /**

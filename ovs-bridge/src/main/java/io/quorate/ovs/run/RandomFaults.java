@@ -11,6 +11,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.plan.Routes;
 import io.quorate.fabric.scenario.Spared;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.paxos.Durability;
@@ -111,7 +112,7 @@ public final class RandomFaults {
     if (!Spared.LIVE_WITHOUT_MEANS.when(links == LinkMode.DIRECT)) {
       faults.fill(OTHER_REST_MS, faults.ofLinks(hasSteps));
     }
-    return FaultSchedule.inOrder(faults.drawn);
+    return ProtocolCode.suiting(fabric, FaultSchedule.inOrder(faults.drawn));
   }
 
   private void fill(int restMs, List<Supplier<Fault>> kinds) {

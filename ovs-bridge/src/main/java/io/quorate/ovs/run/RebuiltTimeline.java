@@ -34,6 +34,9 @@ public final class RebuiltTimeline {
     if (!fabric.hasPaxos()) {
       throw missing(run, "a plain network has no recordings to make one from");
     }
+    if (!fabric.classes().isEmpty()) {
+      throw missing(run, "making one would run the code in the directory");
+    }
     List<History> histories;
     try {
       histories =

@@ -1,6 +1,9 @@
 package io.quorate.ovs.run;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.fabric.ClassCopies;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.Deployment;
@@ -52,6 +55,8 @@ public final class Recordings {
     copy(live, RunFile.HOSTS, directory);
     Files.copy(
         RunFile.DESCRIPTION.in(live.runDirectory()), directory.resolve(LiveRunDirectory.FABRIC));
+    Fabric described = FabricFile.read(RunFile.DESCRIPTION.in(live.runDirectory()));
+    var _ = ClassCopies.into(directory, described, ClassCopies.SAVED_BYTES_MAX);
   }
 
   /** Copies a directory of the live fabric's, whose files may go on growing. */

@@ -1,6 +1,7 @@
 package io.quorate.ovs.server;
 
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.client.RetryIds;
 import io.quorate.hosts.driver.HostSetup;
 import io.quorate.hosts.driver.RequestId;
@@ -168,7 +169,8 @@ public record HostOptions(
 
   /** Adds what clients of this application imply: their request id, or TCP. */
   public HostOptions forClients(Application application) {
-    return (application.hasStreams() ? withStreams() : this).orRequestId(RetryIds.of(application));
+    HostOptions timed = OwnService.isTimed(application) ? underTheLogsClock() : this;
+    return (application.hasStreams() ? withStreams() : timed).orRequestId(RetryIds.of(application));
   }
 
   /** Takes the request id of a workload's protocol, unless one is set. */

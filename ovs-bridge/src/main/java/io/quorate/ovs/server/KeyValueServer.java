@@ -1,11 +1,13 @@
 package io.quorate.ovs.server;
 
 import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.breach.ServiceFailure;
 import io.quorate.hosts.step.Bundle;
 import io.quorate.hosts.step.SteppedServer;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.UserFailure;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +29,7 @@ final class KeyValueServer implements Server {
 
   private final DatagramChannel socket;
   private final Thread thread;
+  private final UserFailure report;
   private long droppedAnswers;
   private volatile boolean paused;
   private volatile String failure = "it was stopped";
@@ -58,7 +61,9 @@ final class KeyValueServer implements Server {
   }
 
   /** Serves on all addresses of a network namespace; its thread first runs {@code begin}. */
-  KeyValueServer(Path namespace, ServicePort of, Handler handler, Runnable begin) {
+  KeyValueServer(
+      Path namespace, ServicePort of, Handler handler, UserFailure report, Runnable begin) {
+    this.report = report;
     this.socket = NetworkNamespace.callIn(namespace, () -> listen(of.port()));
     this.thread =
         Thread.ofPlatform()
@@ -134,6 +139,9 @@ final class KeyValueServer implements Server {
     failure = thrown.toString();
     System.err.println(LogLine.of(server.getName() + " has failed"));
     thrown.printStackTrace(System.err);
+    if (thrown instanceof ServiceFailure) {
+      report.write("in the " + server.getName(), thrown);
+    }
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.UserFailure;
 import io.quorate.ovs.topology.Wait;
 import io.quorate.trunk.socket.ControlSocket;
 import java.io.IOException;
@@ -152,6 +153,7 @@ public final class ServersMain {
                 options.isDeterministic()
                     ? KeyValueServer.stepped(new SteppedServer(program(application, port)), log)
                     : KeyValueServer.plain(application.service(), log),
+                new UserFailure(live.runDirectory()),
                 () -> {
                   facts.publish();
                   Placement.SERVERS.join(

@@ -14,6 +14,7 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowPlan;
+import io.quorate.fabric.plan.Programs;
 import io.quorate.openflow.Detours;
 import io.quorate.openflow.Scope;
 import io.quorate.ovs.mininet.AttachedTables;
@@ -82,7 +83,7 @@ final class AttachedFlows {
         all.add(moved(flow, flow.match(), flow.actions(), 0));
       }
     }
-    for (EtherType type : EtherType.values()) {
+    for (EtherType type : Programs.types(fabric)) {
       all.add(drop(Match.ANY.with(Field.ETH_TYPE, type.code())));
     }
     for (ServicePort served : ServicePort.of(fabric)) {
@@ -132,7 +133,7 @@ final class AttachedFlows {
           .map(client -> match.with(Field.IP_DST, Integer.toUnsignedLong(client.ipv4())))
           .forEach(narrow -> all.add(moved(flow, narrow, flow.actions(), PRIORITY)));
     } else if (!match.has(Field.ETH_TYPE)) {
-      for (EtherType type : EtherType.values()) {
+      for (EtherType type : Programs.types(fabric)) {
         Match narrow = match.with(Field.ETH_TYPE, type.code());
         all.add(moved(flow, narrow, flow.actions(), PRIORITY));
       }

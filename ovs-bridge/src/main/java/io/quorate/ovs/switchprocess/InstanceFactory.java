@@ -75,6 +75,7 @@ record InstanceFactory(
             wanted.isDeterministic() ? ofThisMachine(wanted) : null,
             wanted.upkeep(),
             isOnSeveralMachines),
+        options.hasBuiltInServers(),
         keeper,
         new HostNotebook(files.hostNotes(serviceIndex), logger));
   }

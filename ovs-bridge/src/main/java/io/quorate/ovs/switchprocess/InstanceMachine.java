@@ -4,15 +4,16 @@ import io.quorate.base.program.LogDisk;
 import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.ServiceClass;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
+import io.quorate.fabric.server.UserClasses;
+import io.quorate.fabric.switchcontrol.MemberFactory;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
-import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.Registers;
-import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.fabric.trace.TraceDigest;
 import io.quorate.hosts.driver.HostEvent;
 import io.quorate.hosts.driver.HostSetup;
@@ -22,8 +23,11 @@ import io.quorate.paxos.Durability;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
+import io.quorate.paxos.machine.KeyValueMachine;
+import io.quorate.paxos.machine.StateMachine;
 import io.quorate.paxos.message.Message;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +119,7 @@ public final class InstanceMachine implements SwitchInstance.Driver {
       int incarnation,
       @Nullable LogDisk disk,
       @Nullable HostSetup hosts,
+      boolean hasBuiltInServers,
       Registers registers,
       InstanceOutput output,
       Recorder recorder) {
@@ -123,17 +128,12 @@ public final class InstanceMachine implements SwitchInstance.Driver {
     this.recorder = recorder;
     this.node = position.node();
     Fabric fabric = position.serviceFabric();
-    ReplicaFactory replicas =
-        new ReplicaFactory(fabric, position.serviceIndex(), new SeededRandom(seed));
+    ServiceClass own = fabric.ownService();
+    Supplier<StateMachine> machines =
+        own == null ? KeyValueMachine::new : () -> UserClasses.service(own).machine();
     SwitchInstance.Setup setup =
-        new SwitchInstance.Setup(
-            new Directory(fabric),
-            position.at(),
-            replicas,
-            null,
-            replicas.valueBytesMax(),
-            disk,
-            hosts);
+        new MemberFactory(fabric, position.serviceIndex(), new SeededRandom(seed), machines)
+            .setup(position.at(), disk, hosts, hasBuiltInServers && own == null);
     this.instance = new SwitchInstance(setup, registers, this, output);
     instance.recover(_ -> incarnation);
   }
@@ -210,6 +210,12 @@ public final class InstanceMachine implements SwitchInstance.Driver {
     if (!isOfHostSide) {
       digest.add(VERDICT, node, 0, verdict == Verdict.STOP ? 1 : 0, frame.bytes());
     }
+  }
+
+  @Override
+  public boolean reports(Throwable thrown) {
+    output.failed(thrown);
+    return true;
   }
 
   @Override

@@ -23,4 +23,7 @@ public interface InstanceOutput extends SwitchInstance.Outlet {
   default void delivered(Effect.Deliver delivery) {}
 
   default void installed(Effect.Installed installed) {}
+
+  /** The user's protocol or state machine has thrown, and the member has stopped. */
+  default void failed(Throwable thrown) {}
 }

@@ -72,6 +72,11 @@ public record InstanceStatus(
     Replica replica = machine.replica();
     Refusal refusal = machine.refusal();
     SwitchInstance logic = machine.instance();
+    boolean isMember = machine.node() > 0;
+    String first =
+        isMember
+            ? ConfigurationText.of(instance.position().serviceFabric().group().initial())
+            : null;
     Map<String, Long> drops = new LinkedHashMap<>();
     logic.counters().nonZero().forEach((reason, count) -> drops.put(reason.meaning(), count));
     return new InstanceStatus(
@@ -83,15 +88,15 @@ public record InstanceStatus(
         instance.isFull(),
         instance.refused(),
         instance.unrecorded(),
-        replica != null && replica.isLeader(),
+        replica == null ? isMember && machine.trusted() == machine.node() : replica.isLeader(),
         replica != null && replica.isHandingOver(),
-        replica == null ? -1 : replica.nextSlot(),
+        isMember ? logic.nextSlot() : -1,
         replica == null ? 0 : replica.stateDigest(),
         replica != null && replica.isRecovering(),
         replica == null ? "" : Objects.requireNonNullElse(replica.trouble(), ""),
         replica == null ? null : replica.promised().packed(),
-        replica == null ? null : ConfigurationText.of(replica.configuration()),
-        replica == null ? null : ConfigurationText.of(replica.newestConfiguration()),
+        replica == null ? first : ConfigurationText.of(replica.configuration()),
+        replica == null ? first : ConfigurationText.of(replica.newestConfiguration()),
         machine.answered(),
         refusal == null ? null : refusal.reason(),
         refusal == null ? null : refusal.horizon(),

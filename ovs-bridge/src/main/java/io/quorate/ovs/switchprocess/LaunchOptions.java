@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param record whether the switches record their inputs for {@code quorate replay}
  * @param key file with the key that authenticates frames; null for none
  * @param server shell command for service hosts; null for the built-in servers
- * @param service what the built-in servers run, as a {@link io.quorate.fabric.server.ServiceSource}
- *     with absolute paths; empty for the key-value service
  * @param fastPath whether the kernel may handle routine frames
  * @param listen the address of {@code --listen} on this machine; null for none
  * @param limits what fits this machine; it is set only on the command line of a process
@@ -35,7 +33,6 @@ public record LaunchOptions(
     int segmentBytes,
     long capacityBytes,
     @Nullable String server,
-    String service,
     HostOptions hosts,
     Boolean fastPath,
     @Nullable ListenAddress listen,
@@ -43,7 +40,6 @@ public record LaunchOptions(
 
   public LaunchOptions {
     // Older files lack these fields.
-    service = Objects.requireNonNullElse(service, "");
     hosts = Objects.requireNonNullElse(hosts, HostOptions.DEFAULT);
     fastPath = Objects.requireNonNullElse(fastPath, false);
     limits = Objects.requireNonNullElse(limits, FileLimits.NONE);
@@ -60,7 +56,6 @@ public record LaunchOptions(
         log.segmentBytes(),
         log.capacityBytes(),
         null,
-        "",
         HostOptions.DEFAULT,
         true,
         null,
@@ -71,7 +66,7 @@ public record LaunchOptions(
     this(port, seed, record, null, LogOptions.DEFAULT);
   }
 
-  public LaunchOptions withServers(@Nullable String command, String source) {
+  public LaunchOptions withServer(@Nullable String command) {
     return new LaunchOptions(
         port,
         seed,
@@ -80,7 +75,6 @@ public record LaunchOptions(
         segmentBytes,
         capacityBytes,
         command,
-        source,
         hosts,
         fastPath,
         listen,
@@ -96,7 +90,6 @@ public record LaunchOptions(
         segmentBytes,
         capacityBytes,
         server,
-        service,
         other,
         fastPath,
         listen,
@@ -112,7 +105,6 @@ public record LaunchOptions(
         segmentBytes,
         capacityBytes,
         server,
-        service,
         hosts,
         isWanted,
         listen,
@@ -128,7 +120,6 @@ public record LaunchOptions(
         segmentBytes,
         capacityBytes,
         server,
-        service,
         hosts,
         fastPath,
         address,
@@ -144,7 +135,6 @@ public record LaunchOptions(
         segmentBytes,
         capacityBytes,
         server,
-        service,
         hosts,
         fastPath,
         listen,

@@ -47,7 +47,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
       Consumer<String> logger) {}
 
   /** What the instance needs for its service hosts. */
-  record Hosts(HostSetup setup, LiveKeeper keeper, HostNotebook notebook) {}
+  record Hosts(HostSetup setup, boolean areBuiltIn, LiveKeeper keeper, HostNotebook notebook) {}
 
   /** A member's open log, or the reason why it was rejected. */
   record Log(@Nullable WriteAheadLog open, String refusal) {
@@ -112,6 +112,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
                 ? config.log().refusedDisk()
                 : recorder == null ? log : new RecordedDisk(log, recorder, System::nanoTime),
             config.hosts().setup(),
+            config.hosts().areBuiltIn(),
             config.registers(),
             output,
             this);

@@ -85,7 +85,7 @@ public final class SwitchFiles {
   }
 
   /** Everything of the switch but its recorded inputs. */
-  Path own() {
+  public Path own() {
     return RunFile.SWITCHES.in(directory).resolve(switchName);
   }
 

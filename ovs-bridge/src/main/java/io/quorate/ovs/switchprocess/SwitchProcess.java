@@ -22,6 +22,7 @@ import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.UserFailure;
 import io.quorate.ovs.xdp.KernelProgram;
 import io.quorate.ovs.xdp.XdpCache;
 import io.quorate.paxos.Ballot;
@@ -454,6 +455,11 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     public void leaderChanged(int leader, Ballot ballot) {
       flows.leaderChanged(serviceIndex, leader, ballot.round());
       logger.accept((leader == 0 ? "trusts nobody" : "trusts node " + leader) + ", " + ballot);
+    }
+
+    @Override
+    public void failed(Throwable thrown) {
+      new UserFailure(files.own()).write("at " + of.name(), thrown);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.ovs.topology;
 
 import io.quorate.base.disk.AtomicFile;
+import io.quorate.fabric.ClassCopies;
 import io.quorate.trunk.socket.SocketFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,8 @@ public enum RunFile {
   LINK_SOCKET("links.sock"),
 
   /** OVS_RUNDIR and OVS_DBDIR. */
+  CLASSES(ClassCopies.FOLDER),
+  FAILURE("failure"),
   OVS("ovs"),
 
   LOGS("logs"),

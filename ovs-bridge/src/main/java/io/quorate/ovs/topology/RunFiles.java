@@ -1,6 +1,7 @@
 package io.quorate.ovs.topology;
 
 import io.quorate.base.disk.AtomicFile;
+import io.quorate.fabric.ClassCopies;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Creates and reads the files of a run directory, other than the state file. */
 public final class RunFiles {
@@ -21,6 +23,19 @@ public final class RunFiles {
     this.directory = directory;
   }
 
+  /** Writes the description, and copies its classes for processes that have dropped privileges. */
+  public void describe(Fabric fabric) throws IOException {
+    Fabric copied = ClassCopies.into(directory, fabric, Long.MAX_VALUE);
+    Files.writeString(RunFile.DESCRIPTION.in(directory), FabricFile.write(copied));
+    if (!fabric.classes().isEmpty()) {
+      try (Stream<Path> tree = Files.walk(RunFile.CLASSES.in(directory))) {
+        for (Path each : tree.toList()) {
+          Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+      }
+    }
+  }
+
   /** Makes the directories, and writes the description, also as its author wrote it. */
   public void write(Fabric fabric, Path fabricFile) {
     try {
@@ -29,7 +44,7 @@ public final class RunFiles {
       if (data.isPresent()) {
         DataMounts.mount(data.get(), directory);
       }
-      Files.writeString(RunFile.DESCRIPTION.in(directory), FabricFile.write(fabric));
+      describe(fabric);
       for (RunFile each : List.of(RunFile.OVS, RunFile.LOGS, RunFile.PROCESS_FAULTS)) {
         makeOpen(each.in(directory));
       }

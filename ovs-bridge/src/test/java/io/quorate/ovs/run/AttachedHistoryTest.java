@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.traffic.Datagram;
@@ -42,7 +43,8 @@ final class AttachedHistoryTest {
     List<Datagram> datagrams =
         List.of(new Datagram(true, "h1:9", 1, "take"), new Datagram(false, "h1:9", 2, "1"));
     AttachedHistory observed =
-        new AttachedHistory(plan, new PortRecorder.Recorded(datagrams, ""), null);
+        new AttachedHistory(
+            plan, Protocol.KEY_VALUE, new PortRecorder.Recorded(datagrams, ""), null);
 
     assertThat(observed.judge(observed.merged(List.of(), 0)).model()).isNull();
     assertThat(observed.unchecked())

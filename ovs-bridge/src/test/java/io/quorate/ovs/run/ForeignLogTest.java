@@ -97,7 +97,7 @@ final class ForeignLogTest implements InstanceOutput, HostKeeper {
     try (WriteAheadLog log = open(path)) {
       InstanceMachine machine =
           new InstanceMachine(
-              position, 0, 1, 2, log, hosts, registers, this, InstanceMachine.Recorder.NONE);
+              position, 0, 1, 2, log, hosts, false, registers, this, InstanceMachine.Recorder.NONE);
       emitted = 0;
       machine.instance().boot();
       while (emitted == 0) {

@@ -64,7 +64,7 @@ final class LiveScenarioTest {
             .on(Upkeep.Storage.DISK)
             .orRequestId(requestId == null ? null : RequestId.parse(requestId));
     return new LaunchOptions(PortKind.FFM, 1, false)
-        .withServers("./serve", "")
+        .withServer("./serve")
         .withHosts(hasTcp ? hosts.withStreams() : hosts);
   }
 }

@@ -100,7 +100,7 @@ public final class TestFabric implements AutoCloseable {
             description(file),
             SHIPPED.resolve(file),
             Scratch.options().withRoot(root).withLinks(links).withSeed(SEED));
-    processes = FabricProcesses.sharing(live, options.withServers(serverCommand, ""), faults);
+    processes = FabricProcesses.sharing(live, options.withServer(serverCommand), faults);
     try {
       before.accept(live);
       processes.start();

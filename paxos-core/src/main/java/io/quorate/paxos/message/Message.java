@@ -170,6 +170,16 @@ public sealed interface Message {
   record HandOver(Ballot ballot, long deliveredBelow) implements Message {}
 
   /**
+   * A frame of another protocol, which runs in place of Paxos. A replica ignores it.
+   *
+   * @param slot that the frame is about, or {@link #NO_SLOT}
+   * @param number counts the sender's frames
+   */
+  record Custom(long slot, long number, Value value) implements Message {
+    public static final long NO_SLOT = -1;
+  }
+
+  /**
    * Phase 1b: no lower ballot will be accepted any more; one page of votes.
    *
    * @param ballot the ballot promised

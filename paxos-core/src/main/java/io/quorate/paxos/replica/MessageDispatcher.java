@@ -91,6 +91,7 @@ final class MessageDispatcher {
       case Message.Recovered answer -> onAnswer(index, envelope.incarnation(), answer, out);
       // These pass between a client and the leader.
       case Client _, Read _, Reply _, Refusal _ -> {}
+      case Message.Custom _ -> {}
     }
   }
 

@@ -171,7 +171,7 @@ public final class RecoveringMember {
         }
       }
       case Prepare _, Promise _, Nack _, Join _, Ack _, Canvass _, Support _ -> {}
-      case Message.HandOver _, Client _, Read _, Reply _, Refusal _ -> {}
+      case Message.HandOver _, Message.Custom _, Client _, Read _, Reply _, Refusal _ -> {}
     }
     // A recovering member sends only these requests.
     boolean asks =

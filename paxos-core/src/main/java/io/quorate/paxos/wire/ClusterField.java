@@ -19,7 +19,7 @@ final class ClusterField {
       case JOIN, ACCEPT, LEARN, CHOSEN, PROMISE, RECOVERED -> Layout.AUX;
       case TRUST, ACK, PREPARE, NACK, CANVASS, SUPPORT, HANDOVER, REPAIR, PIECE, FETCH, RECOVER ->
           Layout.SEQUENCE + Integer.BYTES;
-      case CLIENT, READ, REPLY, REFUSAL -> ABSENT;
+      case CLIENT, READ, REPLY, REFUSAL, CUSTOM -> ABSENT;
     };
   }
 

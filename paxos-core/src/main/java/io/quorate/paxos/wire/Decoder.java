@@ -105,6 +105,11 @@ public final class Decoder {
               new Message.Recover(
                   slot, i32(bytes, at + Layout.RULES), i32(bytes, at + Layout.NONCE)));
       case RECOVERED -> recovered(type, bytes, at, slot, known);
+      case CUSTOM -> {
+        long named = i32(bytes, at + Layout.HAS_SLOT) == 0 ? Message.Custom.NO_SLOT : slot;
+        long number = i64(bytes, at + Layout.AUX);
+        yield frame(type, bytes, at, new Message.Custom(named, number, value(bytes, at)));
+      }
     };
   }
 

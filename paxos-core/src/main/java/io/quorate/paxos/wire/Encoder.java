@@ -115,6 +115,7 @@ public final class Encoder {
       case Message.Fetch m -> 0;
       case Message.Recover m -> 0;
       case Message.Piece m -> m.bytes().length;
+      case Message.Custom m -> m.value().length();
     };
   }
 
@@ -200,6 +201,12 @@ public final class Encoder {
         put32(bytes, at + Layout.RULES, m.rules());
       }
       case Message.Recovered m -> recovered(m, bytes, at);
+      case Message.Custom m -> {
+        put32(bytes, at + Layout.HAS_SLOT, m.slot() < 0 ? 0 : 1);
+        put64(bytes, at + Layout.SLOT, Math.max(0, m.slot()));
+        put64(bytes, at + Layout.AUX, m.number());
+        value(m.value(), bytes, at);
+      }
       case Message.Piece m -> {
         snapshot(m.snapshot(), m.offset(), bytes, at);
         System.arraycopy(m.bytes(), 0, bytes, Layout.valueAt(bytes, at), m.bytes().length);

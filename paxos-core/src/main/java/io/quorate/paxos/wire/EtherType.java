@@ -28,7 +28,8 @@ public enum EtherType {
   RECOVER(0x7A4B),
   RECOVERED(0x7A4C),
   READ(0x7A4D),
-  HANDOVER(0x7A4E);
+  HANDOVER(0x7A4E),
+  CUSTOM(0x7A4F);
 
   private static final int FAMILY = 0x7A00;
   private static final @Nullable EtherType[] BY_LOW_BYTE = new @Nullable EtherType[256];
@@ -79,6 +80,7 @@ public enum EtherType {
       case Message.HandOver m -> HANDOVER;
       case Message.Recover m -> RECOVER;
       case Message.Recovered m -> RECOVERED;
+      case Message.Custom m -> CUSTOM;
     };
   }
 }

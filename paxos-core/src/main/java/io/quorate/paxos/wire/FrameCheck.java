@@ -97,7 +97,7 @@ final class FrameCheck {
 
   private static boolean carriesValue(EtherType type) {
     return switch (type) {
-      case CLIENT, READ, ACCEPT, CHOSEN, REPLY, REFUSAL, PROMISE, RECOVERED, PIECE -> true;
+      case CLIENT, READ, ACCEPT, CHOSEN, REPLY, REFUSAL, PROMISE, RECOVERED, PIECE, CUSTOM -> true;
       case JOIN,
           LEARN,
           TRUST,

@@ -39,6 +39,9 @@ final class Layout {
   /** In a TRUST, a CANVASS, a PREPARE and a RECOVER. */
   static final int RULES = SEQUENCE;
 
+  /** In a CUSTOM: 1 if the slot field names a slot. */
+  static final int HAS_SLOT = ROUND;
+
   static final int SNAPSHOT_BYTES = SESSION;
   static final int SNAPSHOT_CHECKSUM = SESSION + 4;
 

@@ -63,6 +63,7 @@ final class Notation {
               + " from slot "
               + m.fromSlot()
               + (m.handedOver() == null ? "" : " heir of " + m.handedOver());
+      case Message.Custom m -> " frame " + m.number();
       case Message.HandOver m -> " " + m.ballot() + " delivered below " + m.deliveredBelow();
       case Message.Promise m -> " " + m.ballot() + promise(m);
       case Message.Nack m -> " promised " + m.promised();

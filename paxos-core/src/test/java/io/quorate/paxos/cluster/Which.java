@@ -69,6 +69,7 @@ record Which(@Nullable EtherType type, int from, int to, long slot) {
       case Message.HandOver m -> m.deliveredBelow();
       case Message.Recover m -> m.fromSlot();
       case Message.Recovered m -> m.fromSlot();
+      case Message.Custom m -> m.slot();
       case Message.Canvass m -> -1;
       case Message.Support m -> -1;
       case Message.Client m -> -1;

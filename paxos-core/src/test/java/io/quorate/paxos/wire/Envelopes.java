@@ -182,6 +182,9 @@ final class Envelopes extends DomainContextBase {
         pieces().map(piece -> new Message.Fetch(piece.snapshot(), piece.offset())),
         Combinators.combine(ballots(), slots(), ballots().injectNull(0.5)).as(Message.Prepare::new),
         Combinators.combine(ballots(), slots()).as(Message.HandOver::new),
+        Combinators.combine(slots(), slots())
+            .as((slot, number) ->
+                new Message.Custom(Math.max(-1, slot - 1), number, Value.of(1, 1, new byte[3]))),
         promises(),
         ballots().map(Message.Nack::new),
         clientValues(200).map(Message.Reply::new),
@@ -201,13 +204,14 @@ final class Envelopes extends DomainContextBase {
             Arbitraries.oneOf(Arbitraries.just(0), Arbitraries.integers()))
         .as((group, sender, incarnation, message, clusterId) ->
             new Envelope(
-                group, isOfAClient(message) ? 0 : clusterId, sender, incarnation, message));
+                group, hasNoCluster(message) ? 0 : clusterId, sender, incarnation, message));
   }
 
-  private static boolean isOfAClient(Message message) {
+  private static boolean hasNoCluster(Message message) {
     return message instanceof Message.Client
         || message instanceof Message.Read
         || message instanceof Message.Reply
+        || message instanceof Message.Custom
         || message instanceof Message.Refusal;
   }
 }

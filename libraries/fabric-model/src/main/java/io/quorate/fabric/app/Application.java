@@ -1,21 +1,28 @@
 package io.quorate.fabric.app;
 
 import io.quorate.check.model.Model;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.ServiceClass;
+import io.quorate.fabric.server.UserClasses;
 import io.quorate.paxos.machine.StateMachine;
-import io.quorate.spi.Feature;
-import io.quorate.spi.OrderingProtocol;
-import java.util.Collections;
-import java.util.Set;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The application under test: the clients' requests, the service that answers them and the model
- * that checks the history. It is a built-in {@link Protocol}, the store, a user's service or
- * ordering protocol, a real server, or a user's state machine in nodes.
+ * that checks the history. It is a built-in {@link Protocol}, the store, a user's service, a real
+ * server, or a user's state machine in nodes.
  */
 public sealed interface Application
-    permits Protocol, ProvidedStore, OwnService, OwnProtocol, OwnMachine, RealServer {
+    permits Protocol, ProvidedStore, OwnService, OwnMachine, RealServer {
+
+  /**
+   * The service that the fabric names, or else the workload's built-in one.
+   *
+   * @throws io.quorate.base.file.BadFile if it cannot be loaded
+   */
+  static Application of(Fabric fabric, Workload workload) {
+    ServiceClass own = fabric.ownService();
+    return own == null ? ProvidedStore.orProtocol(fabric, workload) : UserClasses.service(own);
+  }
 
   /** Creates an empty instance of the service for a service host. */
   UdpService service();
@@ -46,16 +53,5 @@ public sealed interface Application
    */
   default boolean hasModel() {
     return true;
-  }
-
-  /** Supplies a new ordering protocol each time a member starts; null for Paxos. */
-  default @Nullable Supplier<? extends OrderingProtocol> protocol() {
-    return null;
-  }
-
-  /** Those of the {@link #protocol}; none for Paxos. */
-  default Set<Feature> features() {
-    Supplier<? extends OrderingProtocol> members = protocol();
-    return members == null ? Collections.emptySet() : members.get().features();
   }
 }

@@ -76,11 +76,7 @@ public record OwnMachine(
   public OwnService asService() {
     ServiceModel<?> ofRequests = specification == null ? null : new OfRequests<>(specification);
     return new OwnService(
-        this::singleCopy,
-        random -> describe(false, commands.apply(random)),
-        ofRequests,
-        null,
-        null);
+        this::singleCopy, random -> describe(false, commands.apply(random)), ofRequests, null);
   }
 
   @Override

@@ -7,15 +7,14 @@ import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.model.Model;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
+import io.quorate.fabric.ServiceClass;
 import io.quorate.fabric.breach.ServiceFailure;
 import io.quorate.fabric.client.RequestSource;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.server.LoneCopy;
 import io.quorate.fabric.server.RequestModel;
-import io.quorate.fabric.server.ServiceSource;
 import io.quorate.fabric.server.TextStateMachine;
 import io.quorate.paxos.machine.StateMachine;
-import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.Step;
 import io.quorate.spi.StreamService;
@@ -33,15 +32,13 @@ import org.jspecify.annotations.Nullable;
  * @param copies creates empty instances of the service
  * @param requests generates the clients' requests
  * @param specification the expected behaviour; null to compare with a single instance
- * @param protocol creates the ordering protocol each time a member starts; null for Paxos
  * @param source where the classes were loaded from; null if they were passed in code
  */
 public record OwnService(
     Supplier<? extends TextService> copies,
     Function<? super RandomGenerator, String> requests,
     @Nullable ServiceModel<?> specification,
-    @Nullable Supplier<? extends OrderingProtocol> protocol,
-    @Nullable ServiceSource source)
+    @Nullable ServiceClass source)
     implements Application {
 
   /** The function name of every operation in the history. */

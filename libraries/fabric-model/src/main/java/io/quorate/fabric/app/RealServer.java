@@ -32,9 +32,6 @@ public record RealServer(
 
   /** The built-in protocol of an application's clients; otherwise the application itself. */
   public static Application spokenBy(Application application) {
-    if (application instanceof OwnProtocol own) {
-      return own.spoken();
-    }
     return application instanceof RealServer real && real.workload != null
         ? real.workload
         : application;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Explains those of Quorate's own words that some lines use, for a reader who knows Paxos. */
 final class Glossary {
   /** A pattern, and what it means. */
-  private static final String TERMS =
+  private static final String OF_PAXOS =
       """
       (ballot|promised) \\d+\\.\\d: ballot 2.1 is round 2 of the first member
       \\bLEARN\\b: LEARN is a vote (phase 2b)
@@ -21,6 +21,10 @@ final class Glossary {
       incarnations \\d: incarnations 1:2 means that the first member is known to have started twice
       watermark: slots below the watermark may be forgotten
       \\d \\+ \\w: + joins the requests of a batch
+      """;
+
+  private static final String OF_REQUESTS =
+      """
       \\(copy \\d: a copy is another packet with the same request, and so another value
       \\(altered\\): altered means that the bytes are not those first seen for the request
       session: a session is a client's record of executed requests
@@ -30,9 +34,12 @@ final class Glossary {
 
   /** In parentheses after a space; empty if there is nothing to explain. */
   static String of(List<String> lines, @Nullable Fabric fabric) {
+    // A user's protocol may give the same words another meaning.
+    String terms =
+        fabric != null && fabric.ownProtocol() != null ? OF_REQUESTS : OF_PAXOS + OF_REQUESTS;
     String text = String.join("\n", lines);
     List<String> meanings = new ArrayList<>();
-    TERMS
+    terms
         .lines()
         .map(line -> line.split(": ", 2))
         .filter(term -> Pattern.compile(term[0]).matcher(text).find())

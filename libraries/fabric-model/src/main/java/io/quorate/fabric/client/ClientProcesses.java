@@ -8,7 +8,6 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
-import io.quorate.fabric.app.OwnProtocol;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
@@ -120,7 +119,6 @@ public final class ClientProcesses {
       case Protocol builtIn -> new KeyValueRequests(name, builtIn, workload, onlyReads, random);
       case ProvidedStore store -> store.requests(workload, onlyReads, random);
       case RealServer server -> new ScriptRequests(server, random);
-      case OwnProtocol _ -> throw new AssertionError("its clients speak a built-in protocol");
       case OwnService service -> service.requests(random);
       case OwnMachine machine -> machine.asService().requests(random);
     };

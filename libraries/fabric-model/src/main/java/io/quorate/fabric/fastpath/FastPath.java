@@ -148,6 +148,9 @@ public final class FastPath {
 
   /** Why a fabric with one service has no fast path; empty if it may have one. */
   public static String obstacle(Fabric fabric, boolean mayFeed) {
+    if (fabric.group().hasOwnProtocol()) {
+      return "it runs only Paxos";
+    }
     int others = fabric.group().members().size() - 1;
     if (others < 2 || others > SharedMemory.PEERS_MAX) {
       return "it is for groups of 3 to " + (SharedMemory.PEERS_MAX + 1) + " members";

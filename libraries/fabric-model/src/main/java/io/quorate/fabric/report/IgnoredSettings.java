@@ -13,7 +13,9 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.paxos.Durability;
+import io.quorate.spi.Feature;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -158,10 +160,17 @@ public record IgnoredSettings(
     boolean isWritten = !has(Circumstance.MAY_BE_DRAWN) && fabric.hasPaxos();
     return List.of(
         new Row(
-            isWritten && application.protocol() != null,
+            isWritten && fabric.ownProtocol() != null,
             "your protocol has its own settings",
-            changedInGroups(
-                "durability", "heartbeat", "retransmit", "batch", "sessions", "backup", "phase2")),
+            changedInGroups("heartbeat", "retransmit", "batch", "sessions", "backup", "phase2")),
+        new Row(
+            fabric.ownProtocol() == null,
+            "only a protocol of your own reads them",
+            changedInGroups("settings")),
+        new Row(
+            isWritten && application != Protocol.KEY_VALUE,
+            "only the reads of the built-in kv service can do without a slot",
+            named("READS", ProtocolCode.features(fabric).contains(Feature.READS))),
         new Row(
             isWritten && !application.hasQuestions(),
             "the service has no requests that only read",
@@ -257,7 +266,7 @@ public record IgnoredSettings(
     PaxosGroup usual = USUAL.group();
     return switch (key) {
       case "disk" -> !group.disk().equals(DiskModel.DEFAULT);
-      case "durability" -> group.durability() != usual.durability();
+      case "settings" -> !group.protocol().settings().isEmpty();
       case "heartbeat" -> group.heartbeatTicks() != usual.heartbeatTicks();
       case "retransmit" -> group.retransmitTicks() != usual.retransmitTicks();
       case "batch" -> group.limits().batchValues() != usual.limits().batchValues();

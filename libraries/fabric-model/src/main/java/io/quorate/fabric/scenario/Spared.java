@@ -27,7 +27,7 @@ public enum Spared {
 
   HOSTS_OF_A_USERS_PROTOCOL(
       "with a user's ordering protocol: faults of service hosts, of log files, and of the data plane",
-      "A user's protocol runs only in the simulator. The simulator keeps the protocol's records, and never replays a log to a host."),
+      "These faults test Quorate's own hosts and files, which the runs with Paxos cover. The simulator keeps a protocol's records, and not their bytes on a disk."),
 
   LIVE_LOSS_OF_MEMORY(
       "in a live run: the restart of a volatile member within six seconds of another",

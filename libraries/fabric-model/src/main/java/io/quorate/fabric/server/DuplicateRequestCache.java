@@ -30,7 +30,10 @@ public final class DuplicateRequestCache {
   private static final int CLIENT_CHARS_MAX = 64;
   private static final int REQUEST_DIGITS_MAX = 18;
 
-  private static final byte[] STALE = encode("error stale request");
+  /** The answer to a request that is older than the client's latest. */
+  public static final String STALE_TEXT = "error stale request";
+
+  private static final byte[] STALE = encode(STALE_TEXT);
 
   private final UnaryOperator<byte[]> service;
   private final RecentClients clients = new RecentClients();

@@ -1,7 +1,12 @@
 package io.quorate.fabric.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.quorate.fabric.app.UdpService;
 import io.quorate.paxos.machine.KeyValueMachine;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,12 +22,29 @@ public final class KeyValueService implements UdpService {
 
   public static final int CLIENTS_MAX = DuplicateRequestCache.CLIENTS_MAX;
 
+  private static final Pattern READ = Pattern.compile("[!-~]{1,64} [1-9]\\d{0,17} get ");
+
   private final KeyValueMachine store = new KeyValueMachine();
   private final DuplicateRequestCache requests = new DuplicateRequestCache(store::apply);
 
   @Override
   public byte @Nullable [] answer(byte[] request) {
     return requests.answer(request);
+  }
+
+  /** True if the datagram is a client's {@code get}. */
+  public static boolean isRead(byte[] datagram) {
+    return READ.matcher(new String(datagram, ISO_8859_1)).lookingAt();
+  }
+
+  /** Answers such a datagram, and remembers nothing of it. */
+  public byte[] read(byte[] datagram) {
+    int command = DuplicateRequestCache.request(datagram).length() + 1;
+    byte[] answer = store.query(Arrays.copyOfRange(datagram, command, datagram.length));
+    return ByteBuffer.allocate(command + answer.length)
+        .put(datagram, 0, command)
+        .put(answer)
+        .array();
   }
 
   /** Covers the store and the cached replies; takes linear time. */

@@ -48,7 +48,10 @@ public final class Coalescer {
   /** Takes any frame, with or without a VLAN tag. It must not change before {@link #flush}. */
   public void send(byte[] frame) {
     int type = type(frame);
-    boolean isRequest = type == EtherType.CLIENT.code() || type == EtherType.ACCEPT.code();
+    boolean isRequest =
+        type == EtherType.CLIENT.code()
+            || type == EtherType.ACCEPT.code()
+            || type == EtherType.CUSTOM.code();
     add(frame, isRequest || (requestsOverlap && type == EtherType.LEARN.code()));
   }
 

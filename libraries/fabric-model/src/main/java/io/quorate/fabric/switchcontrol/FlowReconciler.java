@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A leader claims and redirects every participant and the {@link SteeringEdges}, again at
  *       each check, because a switch's own member may be dead, stuck or unable to hear it. It
- *       releases its claims when it stops leading.
+ *       releases its claims when it stops leading. A leader of a user's protocol that names no term
+ *       claims only the edges.
  *   <li>The own switch follows the participants, the links, and the highest ballot that its replica
  *       trusts or that claims it. So neither a member that has missed an election nor a deposed
  *       leader undoes a redirect.
@@ -166,7 +167,10 @@ public final class FlowReconciler {
     claimNs = againNs;
     for (int serviceIndex = 0; serviceIndex < trusts.size(); serviceIndex++) {
       if (leads(serviceIndex)) {
-        enqueue(serviceIndex, participants.get(serviceIndex).members());
+        boolean isOverAll =
+            !group(serviceIndex).hasOwnProtocol()
+                || Objects.requireNonNull(trusts.get(serviceIndex).ballot()).round() > 0;
+        enqueue(serviceIndex, isOverAll ? participants.get(serviceIndex).members() : List.of());
       }
     }
   }

@@ -124,12 +124,17 @@ final class InstanceEffects implements ProgramHost {
   }
 
   @Override
+  public void readAsked(long read) {
+    driver.readAsked(read);
+  }
+
+  @Override
   public void readAnswered(long read, long nextSlot) {
     driver.readAnswered(read, nextSlot);
   }
 
   @Override
-  public void sendsInParts(Message.Accept first, byte[] message) {
+  public void sendsInParts(Message.Custom first, byte[] message) {
     driver.sendsInParts(first, message);
   }
 }

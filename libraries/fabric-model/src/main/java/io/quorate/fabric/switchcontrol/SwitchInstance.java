@@ -6,6 +6,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.breach.ServiceFailure;
 import io.quorate.fabric.fastpath.FastPath;
 import io.quorate.fabric.fastpath.FastPathCounts;
 import io.quorate.fabric.fastpath.JournalEntry;
@@ -51,18 +52,20 @@ public final class SwitchInstance {
    * What an instance is made from.
    *
    * @param directory of the fabric with this service only
-   * @param protocol creates a user's protocol in place of the replica; null for Paxos
+   * @param member creates the replica or the user's protocol; null if the switch is no member
    * @param disk null unless the switch is a durable member
    * @param hosts null in a replay
+   * @param takesReads true if a user's protocol gets the clients' reads as reads
    */
   public record Setup(
       Directory directory,
       Switch at,
       ReplicaFactory replicas,
-      MemberProgram.@Nullable Factory protocol,
+      MemberProgram.@Nullable Factory member,
       int valueBytesMax,
       @Nullable LogDisk disk,
-      @Nullable HostSetup hosts) {}
+      @Nullable HostSetup hosts,
+      boolean takesReads) {}
 
   /**
    * Sees each input of an instance, and carries out its effects. Frames are only shown to it: those
@@ -80,6 +83,11 @@ public final class SwitchInstance {
     default void afterProgram(int program, Frame frame, Verdict verdict) {}
 
     default void beforeSync() {}
+
+    /** Is given what the user's protocol or state machine has thrown; false to have it rethrown. */
+    default boolean reports(Throwable thrown) {
+      return false;
+    }
   }
 
   /** Sends the frames of an instance. */
@@ -109,9 +117,10 @@ public final class SwitchInstance {
   private final SwitchPrograms programs;
   private final TickClock clock;
   private final Rest rest;
+  private final @Nullable MemberProgram member;
   private final @Nullable PaxosProcess paxos;
-  private final @Nullable ProtocolProcess protocol;
   private boolean reportedFull;
+  private boolean hasFailed;
 
   /** {@code registers} may hold what an earlier process left. */
   public SwitchInstance(Setup setup, Registers registers, Driver driver, Outlet outlet) {
@@ -123,19 +132,15 @@ public final class SwitchInstance {
     this.node = group.node(setup.at().name());
     this.clock = new TickClock(group);
     this.rest = new Rest(group);
-    MemberProgram.Factory member =
-        node == 0 || setup.protocol() != null
-            ? setup.protocol()
-            : MemberProgram.paxos(setup.replicas().start(setup.at().name(), 1, Recovered.NOTHING));
     this.programs =
         new SwitchPrograms(
             new SwitchPrograms.Setup(
                 setup.directory(), setup.at(), setup.valueBytesMax(), setup.hosts()),
-            member,
+            setup.member(),
             effects,
             registers);
     this.paxos = programs.paxos();
-    this.protocol = programs.member() instanceof ProtocolProcess own ? own : null;
+    this.member = programs.member();
     if (paxos != null && setup.disk() != null) {
       paxos.keepOn(setup.disk());
     }
@@ -152,7 +157,7 @@ public final class SwitchInstance {
 
   /** Null unless the member runs a user's protocol. */
   public @Nullable ProtocolProcess protocol() {
-    return protocol;
+    return member instanceof ProtocolProcess own ? own : null;
   }
 
   public ProgramCounters counters() {
@@ -179,7 +184,7 @@ public final class SwitchInstance {
 
   /** The slot that the member delivers next; 0 if there is no member. */
   public long nextSlot() {
-    return paxos != null ? paxos.replica().nextSlot() : protocol != null ? protocol.nextSlot() : 0;
+    return member == null ? 0 : member.nextSlot();
   }
 
   // ---------------------------------------------------------------- start and stop
@@ -193,6 +198,9 @@ public final class SwitchInstance {
    */
   public @Nullable Recovered recover(ToIntFunction<Recovered> incarnation) {
     reportedFull = false;
+    if (member instanceof ProtocolProcess own) {
+      own.recover(incarnation.applyAsInt(Recovered.NOTHING));
+    }
     if (paxos == null) {
       return Recovered.NOTHING;
     }
@@ -239,11 +247,8 @@ public final class SwitchInstance {
   /** Stops the member and drops its fast path and the effects that wait for the disk. */
   public void stop() {
     effects.fastPath = null;
-    Journal journal = journal();
-    if (journal != null) {
-      journal.crash();
-    } else if (protocol != null) {
-      protocol.stop();
+    if (member != null) {
+      member.stop();
     }
   }
 
@@ -266,8 +271,7 @@ public final class SwitchInstance {
 
   /** True if a record did not fit. The member ignores all events until it restarts. */
   public boolean isFull() {
-    Journal journal = journal();
-    return journal != null ? journal.isFull() : protocol != null && protocol.isOut();
+    return member != null && member.isFull();
   }
 
   DiskChange checkDisk() {
@@ -318,7 +322,8 @@ public final class SwitchInstance {
     }
     // Nor can a replay decide which datagrams wait, so the recorded program says that.
     boolean waits = program == Programs.INGRESS && hostSide().gathers(frame.bytes());
-    return run(waits ? Programs.GATHER : program, frame);
+    boolean mayRead = program == Programs.ON_CLIENT && setup.takesReads();
+    return run(waits ? Programs.GATHER : mayRead ? Programs.ON_KEY_VALUE : program, frame);
   }
 
   /** Runs a program on a frame. Only for a driver that has neither turns nor a fast path. */
@@ -328,9 +333,22 @@ public final class SwitchInstance {
       rest.end();
     }
     driver.beforeProgram(program, frame);
-    Verdict verdict = programs.run(program, frame);
+    Verdict verdict = Verdict.STOP;
+    try {
+      verdict = hasFailed ? verdict : programs.run(program, frame);
+    } catch (RuntimeException | AssertionError thrown) {
+      if (!isReported(thrown)) {
+        throw thrown;
+      }
+    }
     driver.afterProgram(program, frame, verdict);
     return verdict;
+  }
+
+  /** True if it came from the user's code and the driver has taken it, which ends the member. */
+  private boolean isReported(Throwable thrown) {
+    hasFailed = (protocol() != null || thrown instanceof ServiceFailure) && driver.reports(thrown);
+    return hasFailed;
   }
 
   private static boolean isHeartbeat(byte[] frame) {
@@ -475,7 +493,7 @@ public final class SwitchInstance {
 
   /** Steps the member with an event other than a frame. A user's protocol only boots and ticks. */
   public void step(Event event) {
-    if (node == 0) {
+    if (member == null || hasFailed) {
       return;
     }
     if (effects.fastPath != null) {
@@ -487,12 +505,12 @@ public final class SwitchInstance {
       rest.end();
     }
     driver.beforeStep(event);
-    if (paxos != null) {
-      paxos.step(event);
-    } else if (protocol != null && event instanceof Event.Booted) {
-      protocol.start();
-    } else if (protocol != null && event instanceof Event.Ticked) {
-      protocol.tick();
+    try {
+      member.step(event);
+    } catch (RuntimeException | AssertionError thrown) {
+      if (!isReported(thrown)) {
+        throw thrown;
+      }
     }
     driver.afterStep();
   }

@@ -173,15 +173,22 @@ public final class SwitchTurn {
   /** Gives a request of this edge its address. The program's own frame is left for its digest. */
   private byte[] steered(byte[] frame) {
     long given = Ethernet.destination(frame);
-    for (int i = 0; i < ways.size(); i++) {
-      long chosen = ways.get(i).isFor(given) ? ways.get(i).send(turnNs) : given;
-      if (chosen != given) {
-        byte[] copy = frame.clone();
-        Ethernet.setDestination(copy, chosen);
-        return copy;
+    for (WayToLeader way : ways) {
+      if (way.isFor(given)) {
+        long chosen = way.send(turnNs);
+        if (way.copyTo() != 0) {
+          port.emit(addressed(frame, way.copyTo()));
+        }
+        return chosen == given ? frame : addressed(frame, chosen);
       }
     }
     return frame;
+  }
+
+  private static byte[] addressed(byte[] frame, long destination) {
+    byte[] copy = frame.clone();
+    Ethernet.setDestination(copy, destination);
+    return copy;
   }
 
   /** Handles an event other than a frame: a command, a completed sync, or a look at a host. */

@@ -27,11 +27,12 @@ final class DecidedLog {
 
   /** An empty log. */
   DecidedLog(Configuration first) {
-    this(null, Value.NOOP, first);
+    this(null, Value.NOOP, first, false);
   }
 
-  private DecidedLog(@Nullable DecidedLog before, Value value, Configuration configuration) {
-    this.before = before;
+  private DecidedLog(
+      @Nullable DecidedLog before, Value value, Configuration configuration, boolean keepsPast) {
+    this.before = keepsPast ? before : null;
     this.value = value;
     this.configuration = configuration;
     this.nextSlot = before == null ? 0 : before.nextSlot + 1;
@@ -39,8 +40,9 @@ final class DecidedLog {
         before == null ? 0 : SeededRandom.mix(before.digest + nextSlot) + value.hashCode();
   }
 
-  DecidedLog with(Value next, Configuration after) {
-    return new DecidedLog(this, next, after);
+  /** Only a log that {@code keepsPast} has earlier slots for {@link #from}. */
+  DecidedLog with(Value next, Configuration after, boolean keepsPast) {
+    return new DecidedLog(this, next, after, keepsPast);
   }
 
   /** The logs that end in each slot from this one on, in order. */

@@ -8,9 +8,13 @@ import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution;
 import io.quorate.spi.Feature;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /** Delivers what one incarnation of a user's protocol decides, or takes from a snapshot. */
 final class Decisions {
@@ -26,7 +30,13 @@ final class Decisions {
   private final ProgramHost host;
   private final Registers registers;
   private final HostSide hosts;
+  private final @Nullable ClientReads reads;
   private final Executor whenDurable;
+
+  /** What waits until the slots below its key are delivered. */
+  private final NavigableMap<Long, List<Runnable>> awaiting = new TreeMap<>();
+
+  private long deliveredBelow;
 
   /** Deduplicates decided requests. */
   private final Execution execution = new Execution(SESSIONS_MAX, null);
@@ -40,7 +50,9 @@ final class Decisions {
       ProgramHost host,
       Registers registers,
       HostSide hosts,
+      @Nullable ClientReads reads,
       Executor whenDurable) {
+    this.reads = reads;
     this.node = node;
     this.group = group;
     this.host = host;
@@ -111,7 +123,7 @@ final class Decisions {
   }
 
   private void append(Value value, Configuration after) {
-    DecidedLog longer = log.with(value, after);
+    DecidedLog longer = log.with(value, after, group.has(Feature.SNAPSHOTS));
     log = longer;
     whenDurable.execute(() -> deliver(longer));
   }
@@ -173,7 +185,22 @@ final class Decisions {
   private Effect.Deliver execute(DecidedLog upTo) {
     Execution.Outcome outcome =
         upTo.value.isChange() ? Execution.Outcome.RECONFIGURED : execution.execute(upTo.value);
+    if (reads != null && outcome == Execution.Outcome.EXECUTED) {
+      reads.executed(upTo.value.bytes());
+    }
     return new Effect.Deliver(upTo.nextSlot - 1, upTo.value, outcome, digest(upTo));
+  }
+
+  /** Runs an action once the slots below this one are delivered. */
+  void whenDelivered(long slot, Runnable action) {
+    awaiting.computeIfAbsent(slot, _ -> new ArrayList<>()).add(action);
+    runDue();
+  }
+
+  private void runDue() {
+    while (!awaiting.isEmpty() && awaiting.firstKey() <= deliveredBelow) {
+      awaiting.pollFirstEntry().getValue().forEach(Runnable::run);
+    }
   }
 
   /** Without snapshots there is no state to compare. */
@@ -191,5 +218,7 @@ final class Decisions {
     if (isNew && upTo.value.isChange()) {
       hosts.configure(upTo.configuration);
     }
+    deliveredBelow = upTo.nextSlot;
+    runDue();
   }
 }

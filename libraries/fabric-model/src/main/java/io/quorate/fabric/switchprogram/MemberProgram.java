@@ -2,6 +2,7 @@ package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
+import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.wire.EtherType;
 import java.util.Set;
@@ -12,6 +13,18 @@ public sealed interface MemberProgram permits PaxosProcess, ProtocolProcess {
 
   /** Processes a frame, or drops it if its type is not among those expected. */
   Verdict run(Frame frame, Set<EtherType> expected);
+
+  /** Takes an event other than a frame. A user's protocol only boots and ticks. */
+  void step(Event event);
+
+  /** Drops the effects that wait for the disk. */
+  void stop();
+
+  /** The slot that the member delivers next. */
+  long nextSlot();
+
+  /** True if a record did not fit. The member ignores all events until it restarts. */
+  boolean isFull();
 
   /** The factory of a program that steps this replica. */
   static Factory paxos(Replica replica) {

@@ -13,9 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a protocol's messages into frames, and joins them at the receiver. Each frame is an ACCEPT:
- * its slot counts the sender's frames, its value's session is the number of parts, and its sequence
- * is the part's number, from 1.
+ * Cuts a protocol's messages into frames, and joins them at the receiver. Each frame is a CUSTOM,
+ * whose value's session is the number of parts, and whose sequence is the part's number, from 1.
  */
 public final class MessageParts {
   static final int MESSAGE_BYTES_MAX = 1 << 20;
@@ -25,8 +24,8 @@ public final class MessageParts {
 
   /** Names a message by its sender and the count of its first frame. */
   public record Id(int sender, long first) {
-    public static Id of(Message.Accept part) {
-      return new Id(part.ballot().node(), part.slot() - number(part) + 1);
+    public static Id of(int sender, Message.Custom part) {
+      return new Id(sender, part.number() - number(part) + 1);
     }
   }
 
@@ -39,31 +38,44 @@ public final class MessageParts {
   }
 
   /** The number of parts of the frame's message. */
-  public static long count(Message.Accept part) {
+  public static long count(Message.Custom part) {
     return part.value().session();
   }
 
   /** Which part a frame is, from 1. */
-  public static long number(Message.Accept part) {
+  public static long number(Message.Custom part) {
     return part.value().sequence();
   }
 
-  static List<Value> cut(byte[] message, int frameBytesMax) {
+  /**
+   * A frame without parts, which the protocol does not see. It tells the member that has a client's
+   * read to answer it from the slots below this one, or takes the reply to the client's switch.
+   */
+  static Message.Custom aboutRead(long read, long slot, byte[] reply) {
+    return new Message.Custom(slot, 0, Value.of(0, read, reply));
+  }
+
+  static boolean isAboutRead(Message.Custom frame) {
+    return count(frame) == 0;
+  }
+
+  static List<Message.Custom> cut(byte[] message, long slot, long first, int frameBytesMax) {
     int count = Math.max(1, Math.ceilDiv(message.length, frameBytesMax));
-    List<Value> parts = new ArrayList<>(count);
+    List<Message.Custom> parts = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       int end = Math.min(message.length, (i + 1) * frameBytesMax);
-      parts.add(Value.of(count, i + 1, Arrays.copyOfRange(message, i * frameBytesMax, end)));
+      byte[] part = Arrays.copyOfRange(message, i * frameBytesMax, end);
+      parts.add(new Message.Custom(slot, first + i, Value.of(count, i + 1, part)));
     }
     return parts;
   }
 
   /** The message that this part completes, or null. If all parts come twice, so may the message. */
-  byte @Nullable [] join(Message.Accept part) {
+  byte @Nullable [] join(int sender, Message.Custom part) {
     if (count(part) == 1) {
       return part.value().bytes().clone();
     }
-    Id id = Id.of(part);
+    Id id = Id.of(sender, part);
     SortedMap<Long, byte[]> parts = unfinished.computeIfAbsent(id, _ -> new TreeMap<>());
     parts.put(number(part), part.value().bytes());
     if (parts.size() < count(part)) {

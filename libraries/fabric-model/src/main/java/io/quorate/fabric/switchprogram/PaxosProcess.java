@@ -122,7 +122,24 @@ public final class PaxosProcess implements MemberProgram {
     return journal;
   }
 
-  /** Steps the replica with an event other than a frame. */
+  @Override
+  public void stop() {
+    if (journal != null) {
+      journal.crash();
+    }
+  }
+
+  @Override
+  public long nextSlot() {
+    return replica.nextSlot();
+  }
+
+  @Override
+  public boolean isFull() {
+    return journal != null && journal.isFull();
+  }
+
+  @Override
   public void step(Event event) {
     if (event instanceof Event.Booted) {
       progress.booted();

@@ -78,9 +78,12 @@ public interface ProgramHost {
   /** Reports that a user's protocol took a snapshot of the state before a slot. */
   default void snapshotTaken(long nextSlot) {}
 
+  /** Reports that a user's protocol gets a read. */
+  default void readAsked(long read) {}
+
   /** Reports that a user's protocol answers a read from the state before a slot. */
   default void readAnswered(long read, long nextSlot) {}
 
   /** Reports a message of a user's protocol, just before the first of its parts is sent. */
-  default void sendsInParts(Message.Accept first, byte[] message) {}
+  default void sendsInParts(Message.Custom first, byte[] message) {}
 }

@@ -1,19 +1,25 @@
 package io.quorate.fabric.switchprogram;
 
 import io.quorate.base.random.SeededRandom;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.PaxosGroup;
 import io.quorate.paxos.Configuration;
 import io.quorate.spi.Feature;
+import io.quorate.spi.OrderingProtocol;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the members of a user's protocol share in one run, out of the protocol's sight.
+ * What the members of a user's protocol share in a simulated run, out of the protocol's sight. A
+ * live member has one for itself.
  *
  * <p>The service runs on hosts, and need not be able to save its state. So a snapshot only stands
  * for the log that led to it: it is that log's digest and bytes drawn from it, and the log is kept
@@ -24,7 +30,20 @@ public final class ProtocolGroup {
   private static final int SNAPSHOT_BYTES_MOST = 5_000;
 
   final Configuration first;
+  final ProtocolCode code;
+  final Directory directory;
+  final PaxosGroup description;
+
+  /** The members that have a server. */
+  final List<Integer> serving;
+
+  final int frameBytesMax;
+
   private final Set<Feature> features;
+
+  /** By member, its latest view for each of the code's invariants. */
+  private final Map<Integer, List<Object>> views = new TreeMap<>();
+
   private final Map<Long, DecidedLog> snapshots = new LinkedHashMap<>();
 
   /** Members that the operator has ever asked to add, and to remove. */
@@ -38,9 +57,29 @@ public final class ProtocolGroup {
   /** The clients' requests that have reached a member. */
   long requests;
 
-  public ProtocolGroup(Set<Feature> features, Configuration first) {
-    this.features = features;
-    this.first = first;
+  public ProtocolGroup(ProtocolCode code, Directory directory, int frameBytesMax) {
+    Fabric fabric = directory.fabric();
+    this.code = code;
+    this.directory = directory;
+    this.description = fabric.group();
+    this.frameBytesMax = frameBytesMax;
+    this.features = code.members().get().features();
+    this.first = description.initial();
+    this.serving =
+        description.nodes(
+            fabric.hosts().stream().filter(fabric::serves).map(Host::attachedTo).toList());
+  }
+
+  /** Checks the user's invariants, if the step has changed what they see of this member. */
+  void stepped(int member, OrderingProtocol protocol) {
+    List<GroupInvariant<OrderingProtocol, ?>> invariants = code.invariants();
+    if (invariants.isEmpty()) {
+      return;
+    }
+    List<Object> now = GroupInvariant.views(invariants, protocol);
+    if (!now.equals(views.put(member, now)) && views.size() == description.members().size()) {
+      GroupInvariant.check(invariants, views.values());
+    }
   }
 
   public boolean has(Feature feature) {

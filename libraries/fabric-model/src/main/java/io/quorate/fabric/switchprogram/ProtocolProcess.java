@@ -1,11 +1,16 @@
 package io.quorate.fabric.switchprogram;
 
 import io.quorate.base.program.LogDisk;
+import io.quorate.base.random.SeededRandom;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Event;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
@@ -20,16 +25,16 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a user's ordering protocol in place of a replica. Its frames are wrapped in ACCEPT messages,
- * so the existing flows forward them and corrupted ones are dropped.
+ * Runs a user's ordering protocol in place of a replica. Its frames are wrapped in CUSTOM messages,
+ * so that flows forward them and corrupted ones are dropped.
  *
  * <p>Actions after a save wait until the record is durable. Each start creates a new {@link
  * Member}; the actions of a stopped one are ignored.
@@ -39,117 +44,113 @@ public final class ProtocolProcess implements MemberProgram {
   /** A client's packet must be this much shorter than the protocol's longest frame. */
   public static final int ROOM_BYTES = 80;
 
-  /** A member that sends more in a second, and so many for each request, floods the fabric. */
-  private static final int FRAMES_A_SECOND_MAX = 100_000;
+  /** Each start numbers its frames from a multiple of this power of two. */
+  private static final int START_SHIFT = 40;
 
-  private static final int FRAMES_A_REQUEST_MAX = 32;
-
-  private static final long SECOND_NS = 1_000_000_000;
-
-  /**
-   * A member's configuration.
-   *
-   * @param group the group id
-   * @param node the member's node id
-   * @param members the group's size
-   * @param leader the initial destination of client requests
-   * @param serving the member of each server
-   * @param frameBytesMax maximum frame length for the protocol
-   */
-  public record Place(
-      int group, int node, int members, int leader, List<Integer> serving, int frameBytesMax) {}
-
-  private final Place place;
   private final ProtocolGroup group;
-  private final Supplier<? extends OrderingProtocol> protocols;
-  private final LogDisk disk;
-  private final LongSupplier clockNs;
-  private final Supplier<? extends RandomGenerator> randoms;
+  private final int node;
+  private final @Nullable LogDisk disk;
+  private final SeededRandom seeds;
   private final ProgramHost host;
   private final ProgramCounters counters;
   private final Registers registers;
   private final HostSide delivery;
   private Member member;
-  private long framesSent;
-
-  /** Start of the current rate-limit second; {@code framesBefore} is the count at that time. */
-  private long secondNs;
-
-  private long framesBefore;
-  private long requestsBefore;
+  private List<byte[]> saved = List.of();
+  private long readsServed;
 
   /**
-   * @param protocols creates a protocol instance for each start
-   * @param randoms creates a generator for each start
+   * @param disk null in a volatile group
+   * @param seeds gives the seed of each start
    */
   public ProtocolProcess(
-      Place place,
       ProtocolGroup group,
-      Supplier<? extends OrderingProtocol> protocols,
-      LogDisk disk,
-      LongSupplier clockNs,
-      Supplier<? extends RandomGenerator> randoms,
+      int node,
+      @Nullable LogDisk disk,
+      SeededRandom seeds,
       ProgramHost host,
       ProgramCounters counters,
       Registers registers,
       HostSide delivery) {
-    this.place = place;
     this.group = group;
-    this.protocols = protocols;
+    this.node = node;
     this.disk = disk;
-    this.clockNs = clockNs;
-    this.randoms = randoms;
+    this.seeds = seeds;
     this.host = host;
     this.counters = counters;
     this.registers = registers;
     this.delivery = delivery;
-    this.member = new Member();
+    this.member = new Member(0);
   }
 
-  /** Starts or restarts the member from its saved records. */
-  public void start() {
+  /** Reads the saved records and cuts off a torn one. The next boot starts a new instance. */
+  public void recover(int incarnation) {
     stop();
-    SavedRecords.Found found = SavedRecords.read(disk.read());
-    disk.cut(disk.start() + found.bytes());
-    member = new Member();
-    member.isRunning = true;
-    member.follow(place.leader());
-    member.protocol.start(member, found.records());
-    member.hasStarted = true;
-    member.sync();
+    if (disk != null) {
+      SavedRecords.Found found = SavedRecords.read(disk.read());
+      disk.cut(disk.start() + found.bytes());
+      saved = found.records();
+    }
+    member = new Member(incarnation);
   }
 
-  /** Stops the member and discards the actions that wait for a sync. */
+  @Override
+  public void step(Event event) {
+    if (event instanceof Event.Ticked) {
+      call(OrderingProtocol::tick);
+    } else if (event instanceof Event.Booted) {
+      member.isRunning = true;
+      member.follow(group.description.node(group.description.leader()));
+      call(protocol -> {
+        protocol.start(member, saved);
+        member.hasStarted = true;
+      });
+      saved = List.of();
+    }
+  }
+
+  /** All calls of the user's code pass here. */
+  private void call(Consumer<OrderingProtocol> step) {
+    if (!member.isRunning) {
+      return;
+    }
+    try {
+      step.accept(member.protocol);
+      member.sync();
+      group.stepped(node, member.protocol);
+    } catch (RuntimeException | AssertionError thrown) {
+      group.code.onThrown().accept(thrown);
+      throw thrown;
+    } catch (LinkageError | StackOverflowError thrown) {
+      group.code.onThrown().accept(thrown);
+      throw BrokenRule.of(thrown);
+    }
+  }
+
+  @Override
   public void stop() {
     member.isRunning = false;
     member.waiting.clear();
   }
 
-  /** True if the member stopped because its disk was full. */
-  public boolean isOut() {
+  @Override
+  public boolean isFull() {
     return member.isOut;
   }
 
-  public void tick() {
-    if (member.isRunning) {
-      member.protocol.tick();
-      member.sync();
-    }
+  public void read(long read) {
+    host.readAsked(read);
+    call(protocol -> protocol.read(read));
   }
 
-  public void read(long read) {
-    if (member.isRunning) {
-      member.protocol.read(read);
-      member.sync();
-    }
+  /** The clients' reads that this member has answered from its own copy, in all starts. */
+  public long readsServed() {
+    return readsServed;
   }
 
   /** Tells the protocol which voters are wanted. */
   public void change(List<Integer> voters) {
-    if (member.isRunning) {
-      member.protocol.change(ascending(voters));
-      member.sync();
-    }
+    call(protocol -> protocol.change(ascending(voters)));
   }
 
   private static Set<Integer> ascending(List<Integer> members) {
@@ -185,13 +186,18 @@ public final class ProtocolProcess implements MemberProgram {
     return SavedRecords.read(appended).records().getFirst();
   }
 
-  /** The slot that this member decides next. */
+  @Override
   public long nextSlot() {
     return member.nextSlot();
   }
 
   @Override
   public Verdict run(Frame frame, Set<EtherType> expected) {
+    return run(frame, expected, false);
+  }
+
+  /** With {@code mayRead}, a client's frame is known to be for the key-value service. */
+  Verdict run(Frame frame, Set<EtherType> expected, boolean mayRead) {
     switch (PaxosFrame.read(frame.bytes())) {
       case Decoded.Malformed malformed -> counters.count(Reason.MALFORMED_FRAME);
       case Decoded.Frame read -> {
@@ -200,24 +206,31 @@ public final class ProtocolProcess implements MemberProgram {
           counters.count(Reason.WRONG_PROGRAM);
         } else if (member.isRunning) {
           host.received(envelope.sender(), envelope.message());
-          receive(envelope);
-          member.sync();
+          receive(envelope, mayRead);
         }
       }
     }
     return Verdict.STOP;
   }
 
-  private void receive(Envelope envelope) {
+  private void receive(Envelope envelope, boolean mayRead) {
     switch (envelope.message()) {
       case Message.Client(Value value) -> {
         group.requests++;
-        member.protocol.receive(ProtocolNode.CLIENT, Decisions.request(value));
+        long read = mayRead && member.reads != null ? member.reads.add(value.bytes()) : -1;
+        if (read >= 0) {
+          read(read);
+        } else {
+          call(protocol -> protocol.receive(ProtocolNode.CLIENT, Decisions.request(value)));
+        }
       }
-      case Message.Accept part -> {
-        byte[] message = member.parts.join(part);
+      case Message.Custom answer when MessageParts.isAboutRead(answer) ->
+          member.decisions.whenDelivered(
+              answer.slot(), () -> member.reply(answer.value().sequence()));
+      case Message.Custom part -> {
+        byte[] message = member.parts.join(envelope.sender(), part);
         if (message != null) {
-          member.protocol.receive(envelope.sender(), message);
+          call(protocol -> protocol.receive(envelope.sender(), message));
         }
       }
       default -> counters.count(Reason.WRONG_PROGRAM);
@@ -226,11 +239,14 @@ public final class ProtocolProcess implements MemberProgram {
 
   /** One incarnation of the member. */
   private final class Member implements ProtocolNode {
-    private final OrderingProtocol protocol = protocols.get();
-    private final RandomGenerator random = randoms.get();
+    private final OrderingProtocol protocol = group.code.members().get();
+    private final RandomGenerator random = new SeededRandom(seeds.nextLong());
 
-    private final Decisions decisions =
-        new Decisions(place.node(), group, host, registers, delivery, action -> act(action::run));
+    /** Null unless the protocol has reads, and this member decides all slots. */
+    private final @Nullable ClientReads reads;
+
+    private final Decisions decisions;
+    private final FloodLimit floodLimit = new FloodLimit(node);
     private final MessageParts parts =
         new MessageParts(() -> counters.count(Reason.UNFINISHED_MESSAGE));
 
@@ -241,31 +257,47 @@ public final class ProtocolProcess implements MemberProgram {
     private boolean hasStarted;
     private boolean isOut;
     private boolean isSyncing;
-    private int followed;
+    private @Nullable Ballot followed;
+    private long nextNumber;
 
     /**
      * What a call of the protocol first threw. Libraries often catch what their callbacks throw.
      */
     private @Nullable RuntimeException broken;
 
+    Member(int incarnation) {
+      this.nextNumber = (long) incarnation << START_SHIFT;
+      this.reads =
+          group.has(Feature.READS) && group.serving.contains(node)
+              ? new ClientReads(group.directory, node, incarnation, group.frameBytesMax)
+              : null;
+      this.decisions =
+          new Decisions(node, group, host, registers, delivery, reads, action -> act(action::run));
+    }
+
     @Override
     public int id() {
-      return place.node();
+      return node;
     }
 
     @Override
     public int members() {
-      return place.members();
+      return group.description.members().size();
     }
 
     @Override
     public int frameBytesMax() {
-      return place.frameBytesMax();
+      return group.frameBytesMax;
+    }
+
+    @Override
+    public Map<String, String> settings() {
+      return group.description.protocol().settings();
     }
 
     @Override
     public long nowNs() {
-      return clockNs.getAsLong();
+      return host.nowNs();
     }
 
     @Override
@@ -280,19 +312,22 @@ public final class ProtocolProcess implements MemberProgram {
 
     @Override
     public Set<Integer> serving() {
-      return ascending(place.serving());
+      return ascending(group.serving);
     }
 
     @Override
     public void multicast(Collection<Integer> members, byte[] frame) {
       List<Integer> to = members.stream().distinct().sorted().toList();
       check(() -> to.forEach(each -> requireFit(each, frame)));
-      List<Value> frames = MessageParts.cut(frame, frameBytesMax());
+      long slot = new Labels(protocol).slot(frame);
+      List<Message.Custom> frames = MessageParts.cut(frame, slot, nextNumber, frameBytesMax());
+      nextNumber += frames.size();
+      check(() -> floodLimit.count(frames.size(), group.requests, nowNs()));
       if (frames.size() > 1) {
         byte[] whole = frame.clone();
-        act(() -> host.sendsInParts(nextFrame(frames.getFirst()), whole));
+        act(() -> host.sendsInParts(frames.getFirst(), whole));
       }
-      act(() -> frames.forEach(each -> transmit(to, each)));
+      act(() -> frames.forEach(each -> to.forEach(member -> transmit(member, each))));
     }
 
     private void requireFit(int to, byte[] frame) {
@@ -306,44 +341,28 @@ public final class ProtocolProcess implements MemberProgram {
       }
     }
 
-    private Message.Accept nextFrame(Value content) {
-      return new Message.Accept(new Ballot(0, place.node()), framesSent, content);
-    }
-
-    private void requireMember(int node) {
-      if (node < 1 || node > members()) {
-        throw new IllegalArgumentException("no member " + node + "; there are 1 to " + members());
+    private void requireMember(int id) {
+      if (id < 1 || id > members()) {
+        throw new IllegalArgumentException("no member " + id + "; there are 1 to " + members());
       }
     }
 
-    private void transmit(List<Integer> to, Value content) {
-      if (clockNs.getAsLong() - secondNs >= SECOND_NS) {
-        secondNs = clockNs.getAsLong();
-        framesBefore = framesSent;
-        requestsBefore = group.requests;
-      } else if (framesSent - framesBefore
-          >= FRAMES_A_SECOND_MAX + FRAMES_A_REQUEST_MAX * (group.requests - requestsBefore)) {
-        throw new IllegalStateException(
-            String.format(
-                Locale.ROOT,
-                "member %s floods the fabric: it has sent %,d frames within a second",
-                place.node(),
-                framesSent - framesBefore));
-      }
-      Message message = nextFrame(content);
-      framesSent++;
-      for (int each : to) {
-        host.sent(each, message);
-        host.emit(
-            PaxosFrame.of(
-                Addressing.ofNode(place.group(), each),
-                Addressing.ofNode(place.group(), place.node()),
-                new Envelope(place.group(), place.node(), 0, message)));
-      }
+    private void transmit(int to, Message message) {
+      host.sent(to, message);
+      host.emit(frame(Addressing.ofNode(group.description.id(), to), message));
+    }
+
+    private byte[] frame(long destination, Message message) {
+      int id = group.description.id();
+      return PaxosFrame.of(
+          destination, Addressing.ofNode(id, node), new Envelope(id, node, 0, message));
     }
 
     @Override
     public void save(byte[] record) {
+      if (disk == null) {
+        return;
+      }
       if (isRunning && disk.append(SavedRecords.encode(record))) {
         waiting.add(new PendingSave());
       } else {
@@ -378,7 +397,26 @@ public final class ProtocolProcess implements MemberProgram {
     public void answer(long read) {
       require(Feature.READS);
       long nextSlot = nextSlot();
+      int origin = ClientReads.originOf(read);
       act(() -> host.readAnswered(read, nextSlot));
+      if (origin == node) {
+        act(() -> reply(read));
+      } else if (origin != 0) {
+        check(() -> requireMember(origin));
+        act(() -> transmit(origin, MessageParts.aboutRead(read, nextSlot, new byte[0])));
+      }
+    }
+
+    /** Only a client's own switch can send it a datagram. */
+    private void reply(long read) {
+      byte[] reply = reads == null ? null : reads.reply(read);
+      if (reply != null) {
+        readsServed++;
+        Host client = group.directory.client(Ipv4.destination(reply, Ethernet.HEADER_BYTES));
+        Message wrapped = MessageParts.aboutRead(read, Message.Custom.NO_SLOT, reply);
+        boolean isOwn = client != null && group.description.node(client.attachedTo()) == node;
+        host.relay(isOwn ? reply : frame(Ethernet.destination(reply), wrapped));
+      }
     }
 
     @Override
@@ -415,13 +453,21 @@ public final class ProtocolProcess implements MemberProgram {
 
     @Override
     public void follow(int leader) {
+      follow(leader, 0);
+    }
+
+    @Override
+    public void follow(int leader, long term) {
       check(() -> requireMember(leader));
-      // Followers often name their leader with each message. A leader's call also redirects others.
-      if (leader == followed && leader != id()) {
-        return;
+      if (term < 0 || term > Integer.MAX_VALUE) {
+        throw broke(
+            new IllegalArgumentException("term " + term + " is not in 0.." + Integer.MAX_VALUE));
       }
-      followed = leader;
-      act(() -> host.leaderChanged(leader, new Ballot(0, leader)));
+      Ballot ballot = new Ballot((int) term, leader);
+      if (!ballot.equals(followed)) { // Members often name their leader with each message.
+        followed = ballot;
+        act(() -> host.leaderChanged(leader, ballot));
+      }
     }
 
     private void act(Action action) {
@@ -443,7 +489,7 @@ public final class ProtocolProcess implements MemberProgram {
       if (broken != null) {
         throw broken;
       }
-      if (isRunning && !isSyncing && !waiting.isEmpty()) {
+      if (disk != null && isRunning && !isSyncing && !waiting.isEmpty()) {
         isSyncing = true;
         int covered = (int) waiting.stream().filter(each -> each instanceof PendingSave).count();
         disk.sync(() -> synced(covered));

@@ -4,12 +4,15 @@ import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.hosts.driver.HostSetup;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.message.Envelope;
+import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.EtherType;
 import java.util.EnumSet;
@@ -23,7 +26,7 @@ public final class SwitchPrograms {
 
   private static final Set<EtherType> CLIENT = EnumSet.of(EtherType.CLIENT, EtherType.READ);
   private static final Set<EtherType> ANSWERS = EnumSet.of(EtherType.REPLY, EtherType.REFUSAL);
-  private static final Set<EtherType> ACCEPT = EnumSet.of(EtherType.ACCEPT);
+  private static final Set<EtherType> ACCEPT = EnumSet.of(EtherType.ACCEPT, EtherType.CUSTOM);
   private static final Set<EtherType> LEARN = EnumSet.of(EtherType.LEARN);
 
   /**
@@ -36,6 +39,7 @@ public final class SwitchPrograms {
       Directory directory, Switch at, int valueBytesMax, @Nullable HostSetup hosts) {}
 
   private final ProgramCounters counters = new ProgramCounters();
+  private final ProgramHost host;
   private final boolean packets;
   private final PaxosGroup group;
   private final ProxyArp proxyArp;
@@ -56,6 +60,7 @@ public final class SwitchPrograms {
       Setup setup, MemberProgram.@Nullable Factory member, ProgramHost host, Registers registers) {
     Directory directory = setup.directory();
     this.packets = directory.fabric().service().delivery() == Service.Delivery.PACKETS;
+    this.host = host;
     this.group = directory.fabric().group();
     this.proxyArp = new ProxyArp(directory);
     HostSetup hostSetup = setup.hosts();
@@ -110,6 +115,8 @@ public final class SwitchPrograms {
   public Verdict run(int program, Frame frame) {
     return switch (program) {
       case Programs.ON_CLIENT -> order(frame, CLIENT);
+      case Programs.ON_KEY_VALUE ->
+          member instanceof ProtocolProcess own ? own.run(frame, CLIENT, true) : Verdict.STOP;
       case Programs.ON_ACCEPT -> order(frame, ACCEPT);
       case Programs.ON_LEARN -> order(frame, LEARN);
       case Programs.ON_CONTROL -> order(frame, Programs.control());
@@ -120,10 +127,27 @@ public final class SwitchPrograms {
       case Programs.PROPOSED, Programs.WAITING ->
           member instanceof PaxosProcess paxos ? paxos.proposeAtOnce(frame) : Verdict.STOP;
       case Programs.ON_REPLY -> hosts.onReply(frame);
-      case Programs.CONSOLIDATE -> packets ? hosts.consolidate(frame) : passOn(frame);
+      case Programs.CONSOLIDATE -> packets ? consolidate(frame) : passOn(frame);
       case Programs.PROXY_ARP -> proxyArp.run(frame);
       default -> Verdict.STOP;
     };
+  }
+
+  /** The reply to a read without a slot needs no vote. */
+  private Verdict consolidate(Frame frame) {
+    if (frame.bytes().length < Ethernet.HEADER_BYTES
+        || Ethernet.type(frame.bytes()) != EtherType.CUSTOM.code()) {
+      return hosts.consolidate(frame);
+    }
+    if (PaxosFrame.read(frame.bytes()) instanceof Decoded.Frame read
+        && read.envelope().message() instanceof Message.Custom reply
+        && MessageParts.isAboutRead(reply)
+        && Udp.at(reply.value().bytes()) >= 0) {
+      host.relay(reply.value().bytes().clone());
+    } else {
+      counters.count(Reason.MALFORMED_FRAME);
+    }
+    return Verdict.STOP;
   }
 
   /** Forwards a member's REPLY or REFUSAL unchanged, because a native client reads it directly. */

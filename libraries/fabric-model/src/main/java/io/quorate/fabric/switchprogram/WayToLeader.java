@@ -24,6 +24,9 @@ public final class WayToLeader {
   /** 0 for an edge that has only one way. */
   private final long silenceNs;
 
+  /** The timeouts of a user's protocol are unknown, so a silence may be its election. */
+  private final boolean takesBothWays;
+
   private boolean isDetour;
   private long detourEndNs;
 
@@ -33,7 +36,8 @@ public final class WayToLeader {
   private boolean isWaiting;
   private int silences;
 
-  private WayToLeader(int group, long silenceNs) {
+  private WayToLeader(int group, long silenceNs, boolean takesBothWays) {
+    this.takesBothWays = takesBothWays;
     this.group = group;
     this.silenceNs = silenceNs;
   }
@@ -43,10 +47,12 @@ public final class WayToLeader {
     private final int group;
     private final Set<String> steering;
     private final long silenceNs;
+    private final boolean hasOwnProtocol;
 
     /** {@code fabric} is as one service sees it. */
     public Edges(Fabric fabric) {
       this.group = fabric.group().id();
+      this.hasOwnProtocol = fabric.ownProtocol() != null;
       this.steering = new LinkedHashSet<>(SteeringEdges.of(fabric));
       this.silenceNs = steering.isEmpty() ? 0 : silenceNs(fabric);
     }
@@ -59,7 +65,7 @@ public final class WayToLeader {
     }
 
     public WayToLeader from(String edge) {
-      return new WayToLeader(group, steering.contains(edge) ? silenceNs : 0);
+      return new WayToLeader(group, steering.contains(edge) ? silenceNs : 0, hasOwnProtocol);
     }
   }
 
@@ -88,13 +94,18 @@ public final class WayToLeader {
       silenceEndNs = nowNs + silenceNs;
     } else if (silenceNs > 0 && nowNs - silenceEndNs >= 0) {
       silenceEndNs = nowNs + silenceNs;
-      if (++silences == SILENCES) {
+      if (++silences == SILENCES && !takesBothWays) {
         silences = 0;
         isDetour = !isDetour;
         detourEndNs = nowNs + DETOUR_SILENCES * silenceNs;
       }
     }
     return isDetour ? Addressing.ofNearestMember(group) : Addressing.ofLeader(group);
+  }
+
+  /** The destination of a copy of the request that was sent last; 0 if it needs none. */
+  public long copyTo() {
+    return silences >= SILENCES ? Addressing.ofNearestMember(group) : 0;
   }
 
   public boolean isDetour() {

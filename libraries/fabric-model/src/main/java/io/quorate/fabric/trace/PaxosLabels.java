@@ -173,6 +173,7 @@ public final class PaxosLabels implements Traceable {
                   m.offset() + m.bytes().length,
                   m.snapshot().totalBytes());
       case Message.Fetch m -> "snapshot before slot " + slot(m) + ", from byte " + m.offset();
+      case Message.Custom m -> m.value().length() + " bytes";
       case Message.HandOver m -> "ballot " + m.ballot() + ", delivered below slot " + slot(m);
       case Message.Recover m -> "from slot " + m.fromSlot();
       case Message.Recovered m -> recovered(m, values);
@@ -302,6 +303,7 @@ public final class PaxosLabels implements Traceable {
       case Message.Piece m -> m.snapshot().slot();
       case Message.Fetch m -> m.snapshot().slot();
       case Message.HandOver m -> m.deliveredBelow();
+      case Message.Custom m -> m.slot();
       case Message.Recover m -> m.fromSlot();
       case Message.Recovered m -> m.deliveredBelow();
       case Message.Canvass m -> NO_SLOT;
@@ -330,6 +332,7 @@ public final class PaxosLabels implements Traceable {
           case Message.Canvass m -> m.ballot();
           case Message.Support m -> m.ballot();
           case Message.Piece m -> null;
+          case Message.Custom m -> null;
           case Message.Fetch m -> null;
           case Message.Recovered m -> m.promised();
           case Message.Recover m -> null;

@@ -2,11 +2,16 @@ package io.quorate.fabric.traffic;
 
 import io.quorate.check.history.History;
 import io.quorate.check.model.Model;
+import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.server.DnsMessage;
+import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.traffic.Transcript.Invocation;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +74,21 @@ public record ObservedTraffic(
   /** Reads each datagram as a request or reply of a user's model, paired by socket. */
   public static ObservedTraffic of(List<Datagram> datagrams, Model<?> model) {
     return of(datagrams, "other", model);
+  }
+
+  /** Reads the datagrams of a user's service, which begin with a client's name and a request id. */
+  public static ObservedTraffic of(List<Datagram> datagrams, OwnService service) {
+    Set<String> asked = new LinkedHashSet<>();
+    List<Datagram> bare = new ArrayList<>();
+    for (Datagram each : datagrams) {
+      String id = service.request(each.bytes());
+      String text = id.isEmpty() ? "" : each.payload().substring(id.length() + 1);
+      if (!id.isEmpty()
+          && (each.request() ? asked.add(id) : !text.equals(DuplicateRequestCache.STALE_TEXT))) {
+        bare.add(new Datagram(each.request(), id, each.timeNs(), text));
+      }
+    }
+    return of(bare, service.model());
   }
 
   private static ObservedTraffic of(List<Datagram> datagrams, String protocol, Model<?> model) {

@@ -188,10 +188,10 @@ class FlowPlanTest {
     WiredPipelines wired = WiredPipelines.shipped(name);
     String member = wired.members().getLast();
     long mac = Addressing.ofNode(1, wired.book.plan().node(member));
-    for (EtherType type : EtherType.values()) {
+    for (EtherType type : Programs.types(wired.book.fabric())) {
       List<String> expected =
           switch (type) {
-            case ACCEPT -> List.of(member + " runs " + Programs.ON_ACCEPT);
+            case ACCEPT, CUSTOM -> List.of(member + " runs " + Programs.ON_ACCEPT);
             case LEARN -> List.of(member + " runs " + Programs.ON_LEARN);
             case JOIN,
                 TRUST,

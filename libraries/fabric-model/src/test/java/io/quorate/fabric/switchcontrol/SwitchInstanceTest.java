@@ -10,10 +10,10 @@ import io.quorate.fabric.switchcontrol.SwitchInstance.DiskChange;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.HandDisk;
 import io.quorate.fabric.switchprogram.Registers;
-import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Event;
+import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.message.Message;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,14 +34,8 @@ final class SwitchInstanceTest implements SwitchInstance.Driver {
   private SwitchInstance instance(Fabric of, String switchName, @Nullable HandDisk itsDisk) {
     Directory directory = new Directory(of);
     return new SwitchInstance(
-        new SwitchInstance.Setup(
-            directory,
-            TestFabrics.switchNamed(of, switchName),
-            new ReplicaFactory(of, 0, new SeededRandom(1)),
-            null,
-            1400,
-            itsDisk,
-            null),
+        new MemberFactory(of, 0, new SeededRandom(1), KeyValueMachine::new)
+            .setup(TestFabrics.switchNamed(of, switchName), itsDisk, null, false),
         Registers.inMemory(Registers.Places.count(directory)),
         this,
         new PaxosPort(of, false, null, (_, _) -> {}));

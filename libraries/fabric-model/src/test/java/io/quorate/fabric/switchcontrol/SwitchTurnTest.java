@@ -14,10 +14,10 @@ import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.HandDisk;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.Registers;
-import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Event;
+import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import java.util.ArrayList;
@@ -40,14 +40,12 @@ final class SwitchTurnTest implements SwitchTurn.Driver, SwitchInstance.Driver {
     PaxosPort port = new PaxosPort(fabric, true, key, (_, _) -> happened.add("frame"));
     SwitchInstance instance =
         new SwitchInstance(
-            new SwitchInstance.Setup(
-                directory,
-                TestFabrics.switchNamed(fabric, "S2"),
-                new ReplicaFactory(fabric, 0, new SeededRandom(1)),
-                null,
-                1400,
-                fabricName.endsWith("volatile") ? null : disk,
-                null),
+            new MemberFactory(fabric, 0, new SeededRandom(1), KeyValueMachine::new)
+                .setup(
+                    TestFabrics.switchNamed(fabric, "S2"),
+                    fabricName.endsWith("volatile") ? null : disk,
+                    null,
+                    false),
             Registers.inMemory(Registers.Places.count(directory)),
             this,
             port);

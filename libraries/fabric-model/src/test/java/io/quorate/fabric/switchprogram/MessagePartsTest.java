@@ -2,8 +2,6 @@ package io.quorate.fabric.switchprogram;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.paxos.Ballot;
-import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,16 +26,20 @@ final class MessagePartsTest {
     return message;
   }
 
-  private static List<Message.Accept> frames(int sender, long first, byte[] message) {
-    List<Message.Accept> frames = new ArrayList<>();
-    for (Value part : MessageParts.cut(message, FRAME_BYTES)) {
-      frames.add(new Message.Accept(new Ballot(0, sender), first + frames.size(), part));
-    }
-    return frames;
+  private record Part(int sender, Message.Custom frame) {}
+
+  private static List<Part> frames(int sender, long first, byte[] message) {
+    return new ArrayList<>(
+        MessageParts.cut(message, 3, first, FRAME_BYTES).stream()
+            .map(each -> new Part(sender, each))
+            .toList());
   }
 
-  private List<byte[]> receive(List<Message.Accept> frames) {
-    return frames.stream().map(receiver::join).filter(Objects::nonNull).toList();
+  private List<byte[]> receive(List<Part> frames) {
+    return frames.stream()
+        .map(each -> receiver.join(each.sender, each.frame))
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   @ParameterizedTest
@@ -45,17 +47,17 @@ final class MessagePartsTest {
   void messagesOfTwoSendersArriveWholeInAnyOrder(int length) {
     byte[] one = message(length);
     byte[] other = message(length);
-    List<Message.Accept> frames = frames(1, 7, one);
+    List<Part> frames = frames(1, 7, one);
     frames.addAll(frames(2, 7, other));
     Collections.shuffle(frames, random);
 
     assertThat(receive(frames)).containsExactlyInAnyOrder(one, other);
-    assertThat(frames).allMatch(each -> each.value().length() <= FRAME_BYTES);
+    assertThat(frames).allMatch(each -> each.frame.value().length() <= FRAME_BYTES);
   }
 
   @Test
   void aRepeatedPartDoesNotReplaceALostOne() {
-    List<Message.Accept> frames = frames(1, 0, message(300));
+    List<Part> frames = frames(1, 0, message(300));
 
     assertThat(receive(List.of(frames.get(0), frames.get(2), frames.get(2)))).isEmpty();
   }

@@ -15,7 +15,7 @@ import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.server.MemcachedFrame;
-import io.quorate.fabric.server.ServiceSource;
+import io.quorate.fabric.server.UserClasses;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.Step;
 import java.nio.charset.StandardCharsets;
@@ -104,7 +104,7 @@ final class ObservedTrafficTest {
 
   @Test
   void repliesThatAreLeftOutAreCounted() {
-    Model<?> model = ServiceSource.loadModel(".:" + Tickets.class.getName());
+    Model<?> model = UserClasses.model(".:" + Tickets.class.getName());
     capture("a> take", "a< 1", "a> take", "a> take", "a< 1", "a> take", "a< 1");
     assertThat(ObservedTraffic.of(capture, model).unchecked())
         .containsExactly("replies to a socket with several unanswered requests (2)");
@@ -234,7 +234,7 @@ final class ObservedTrafficTest {
 
   @Test
   void aUsersModelGetsWholeDatagrams() {
-    Model<?> model = ServiceSource.loadModel(".:" + Tickets.class.getName());
+    Model<?> model = UserClasses.model(".:" + Tickets.class.getName());
     assertThat(
             verdict(
                 ObservedTraffic.of(

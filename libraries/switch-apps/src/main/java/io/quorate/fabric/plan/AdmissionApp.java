@@ -66,7 +66,7 @@ final class AdmissionApp extends PaxosApp {
       if (host == null && network.isEmpty()) {
         admit(own, 100, in, onward);
       } else if (host == null) {
-        admitMessages(own, in, onward);
+        admitMessages(own, in, group.fabric(), onward);
       } else if (host.role() == Host.Role.CLIENT || group.fabric().serves(host)) {
         admitHost(own, in, host, group, onward);
       }
@@ -93,8 +93,8 @@ final class AdmissionApp extends PaxosApp {
   }
 
   /** Only another switch may send Paxos messages, or the network would carry forged ones. */
-  private static void admitMessages(Table own, String in, String onward) {
-    for (EtherType each : EtherType.values()) {
+  private static void admitMessages(Table own, String in, Fabric fabric, String onward) {
+    for (EtherType each : Programs.types(fabric)) {
       String type = "dl_type=0x" + Integer.toHexString(each.code());
       admit(own, 150, in + ",vlan_tci=0x0000/0x1fff," + type, onward);
       admit(own, 140, type, "drop");

@@ -29,10 +29,14 @@ final class OrderingApp extends PaxosApp {
     int node = group.node(at.name());
     boolean takesPart = group.participants().includes(at.name());
     String onward = onward(own);
+    boolean isPaxos = group.fabric().ownProtocol() == null;
     if (node != 0) {
       String mac = group.nodeMac(node);
       if (takesPart) {
-        add(own, message(EtherType.ACCEPT, mac), run(Programs.ON_ACCEPT));
+        add(
+            own,
+            message(isPaxos ? EtherType.ACCEPT : EtherType.CUSTOM, mac),
+            run(Programs.ON_ACCEPT));
         add(own, message(EtherType.LEARN, mac), run(Programs.ON_LEARN));
       }
       // A standby member gets these too: they tell it when to join.
@@ -47,6 +51,9 @@ final class OrderingApp extends PaxosApp {
           String mac = MacAddress.format(host.mac());
           add(own, message(EtherType.REPLY, mac), run(Programs.CONSOLIDATE), onward);
           add(own, message(EtherType.REFUSAL, mac), run(Programs.INGRESS));
+          if (!isPaxos) {
+            add(own, message(EtherType.CUSTOM, mac), run(Programs.CONSOLIDATE));
+          }
         }
       }
     }

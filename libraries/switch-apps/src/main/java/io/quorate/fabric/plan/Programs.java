@@ -1,9 +1,12 @@
 package io.quorate.fabric.plan;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.paxos.wire.EtherType;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The numbers of the programs that {@code run_code:N} names. */
 public final class Programs {
@@ -53,6 +56,9 @@ public final class Programs {
   /** The leader proposes the requests that wait for a batch. No flow can name this one. */
   public static final int WAITING = LAST + 5;
 
+  /** As {@link #ON_CLIENT}, for a value that may be a read of the key-value service. */
+  public static final int ON_KEY_VALUE = LAST + 6;
+
   private static final Set<EtherType> CONTROL =
       Collections.unmodifiableSet(
           EnumSet.complementOf(
@@ -62,6 +68,7 @@ public final class Programs {
                   EtherType.REPLY,
                   EtherType.REFUSAL,
                   EtherType.ACCEPT,
+                  EtherType.CUSTOM,
                   EtherType.LEARN)));
 
   private Programs() {}
@@ -69,6 +76,13 @@ public final class Programs {
   /** The messages that {@link #ON_CONTROL} is for: all between members but ACCEPT and LEARN. */
   public static Set<EtherType> control() {
     return CONTROL;
+  }
+
+  /** The types that a fabric's switches exchange. */
+  public static List<EtherType> types(Fabric fabric) {
+    return Stream.of(EtherType.values())
+        .filter(each -> each != EtherType.CUSTOM || fabric.ownProtocol() != null)
+        .toList();
   }
 
   /** True if there is a program with this number. */

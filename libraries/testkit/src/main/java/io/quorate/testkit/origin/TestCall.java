@@ -1,7 +1,6 @@
 package io.quorate.testkit.origin;
 
 import io.quorate.base.file.BadFile;
-import io.quorate.fabric.app.Application;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -30,7 +29,7 @@ public final class TestCall {
 
   private final TrialOrigin wanted;
   private final Map<String, Integer> counts = new HashMap<>();
-  private @Nullable Application found;
+  private @Nullable TrialCode found;
 
   private TestCall(TrialOrigin wanted) {
     this.wanted = wanted;
@@ -41,7 +40,7 @@ public final class TestCall {
    *
    * @throws BadFile if the test cannot be called, or does not get that far
    */
-  public static Application application(TrialOrigin trial, ClassLoader classes) {
+  public static TrialCode code(TrialOrigin trial, ClassLoader classes) {
     TestCall call = new TestCall(trial);
     String problem =
         trial.test().obstacle().isEmpty()
@@ -66,11 +65,11 @@ public final class TestCall {
   }
 
   /** Stops the test if it was called to get this trial. */
-  public static void reached(String name, Application application) {
+  public static void reached(String name, TrialCode code) {
     if (CURRENT.isBound()) {
       TestCall call = CURRENT.get();
       if (call.found == null && call.wanted.name().equals(name)) {
-        call.found = application;
+        call.found = code;
       }
       if (call.found != null) {
         throw new Stop();

@@ -185,7 +185,7 @@ public final class Raft implements OrderingProtocol {
       matched = new int[node().members() + 1];
       Arrays.fill(sent, log.size());
       followed = node().id();
-      node().follow(followed);
+      node().follow(followed, term);
       propose(NO_OP);
     }
   }
@@ -213,7 +213,7 @@ public final class Raft implements OrderingProtocol {
     int end = frame.index();
     if (followed != from) {
       followed = from;
-      node().follow(from);
+      node().follow(from, term);
     }
     if (end > log.size() || termBefore(end) != frame.termBefore()) {
       if (frame.type() == Type.HEARTBEAT) {

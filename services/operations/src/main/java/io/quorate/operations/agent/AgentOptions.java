@@ -116,7 +116,6 @@ public record AgentOptions(
         launch.segmentBytes(),
         launch.capacityBytes(),
         launch.server(),
-        "",
         launch.hosts().orRequestId(requestId.isEmpty() ? null : RequestId.parse(requestId)),
         launch.fastPath(),
         launch.listen(),

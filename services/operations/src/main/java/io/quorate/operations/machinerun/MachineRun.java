@@ -8,7 +8,6 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
@@ -115,10 +114,6 @@ public final class MachineRun implements AutoCloseable {
       LiveScenario scenario, LiveRunDirectory directory, Budget budget, BooleanSupplier cancelled) {
     var _ = PlayableFaults.LIVE.require(scenario.faults());
     SwitchFaultInjector.check(scenario.faults(), links());
-    if (scenario.application() instanceof OwnService) {
-      throw BadFile.whole(
-          "--service", "is not supported on several machines", "give `live join` a --server");
-    }
     if (fabric.hosts().stream()
         .noneMatch(host ->
             host.role() == Host.Role.CLIENT

@@ -119,7 +119,7 @@ public final class PartRun implements AutoCloseable {
     if (clients == null) {
       clients =
           new LiveClients(
-              live, Workload.parse(request.workload()), "", request.seed(), emptied("clients"));
+              live, Workload.parse(request.workload()), request.seed(), emptied("clients"));
     }
   }
 

@@ -3,8 +3,8 @@ package io.quorate.operations.service;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.file.BadFile;
 import io.quorate.base.unit.SizeUnits;
+import io.quorate.fabric.ClassCopies;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.ProvidedStore;
@@ -344,7 +344,7 @@ public final class LiveFabrics {
 
   /** Checks that the running fabric is the one that a file describes. */
   public static void requireSame(LiveFabric live, Fabric wanted, String file) {
-    if (!FabricFile.write(live.fabric()).equals(FabricFile.write(wanted))) {
+    if (!ClassCopies.text(live.fabric()).equals(ClassCopies.text(wanted))) {
       throw BadFile.whole(
           file,
           "differs from the running fabric",

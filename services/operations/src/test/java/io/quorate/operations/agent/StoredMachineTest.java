@@ -61,9 +61,9 @@ final class StoredMachineTest {
             Path.of(Objects.requireNonNull(getClass().getResource("/machine-of-0.9.0")).toURI()));
     LaunchOptions withTcp =
         new LaunchOptions(PortKind.FFM, 1, false).withHosts(HostOptions.DEFAULT.withStreams());
-    ReplayOptions other = ReplayOptions.of(withTcp.withServers("./other", ""));
+    ReplayOptions other = ReplayOptions.of(withTcp.withServer("./other"));
 
-    ReplayOptions.of(withTcp.withServers("./serve", "")).requireSameAsStored(stored);
+    ReplayOptions.of(withTcp.withServer("./serve")).requireSameAsStored(stored);
     assertThatThrownBy(() -> other.requireSameAsStored(stored))
         .hasMessageContaining("with --server './serve'");
   }

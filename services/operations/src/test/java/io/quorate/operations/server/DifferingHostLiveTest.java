@@ -93,7 +93,7 @@ final class DifferingHostLiveTest {
     LaunchOptions options =
         new LaunchOptions(PortKind.FFM, 1, false)
             .withHosts(hosts)
-            .withServers("exec python3 -S " + SERVER + " " + folder, "");
+            .withServer("exec python3 -S " + SERVER + " " + folder);
     Path file = Files.writeString(folder.resolve("votes.yaml"), FABRIC);
     fabric = new TestFabric(file.toString(), LinkMode.EMULATED, options, _ -> {});
     client =

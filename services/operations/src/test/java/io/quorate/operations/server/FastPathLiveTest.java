@@ -41,7 +41,7 @@ final class FastPathLiveTest {
 
   @BeforeEach
   void start() throws IOException {
-    LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, false).withServers(SERVER, "");
+    LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, false).withServer(SERVER);
     fabric =
         new TestFabric(
             "wan-three-fast.yaml", LinkMode.DIRECT, TestFabric.killed("S1", "S2", "S3"), options);

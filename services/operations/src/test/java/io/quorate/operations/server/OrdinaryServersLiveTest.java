@@ -95,7 +95,7 @@ final class OrdinaryServersLiveTest {
     LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, false).withHosts(hosts);
     Path file = Files.writeString(folder.resolve("habits.yaml"), FABRIC);
     started =
-        new TestFabric(file.toString(), LinkMode.DIRECT, options.withServers(command, ""), _ -> {});
+        new TestFabric(file.toString(), LinkMode.DIRECT, options.withServer(command), _ -> {});
     return started;
   }
 

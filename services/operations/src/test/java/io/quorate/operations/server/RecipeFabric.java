@@ -83,7 +83,7 @@ final class RecipeFabric implements AutoCloseable {
     LaunchOptions options =
         new LaunchOptions(PortKind.FFM, SEED, false)
             .withHosts(WITHOUT_TCP.contains(recipe) ? hosts : hosts.withStreams())
-            .withServers(PASSWORDS + "PATH=$PATH:/usr/sbin; " + server, "");
+            .withServer(PASSWORDS + "PATH=$PATH:/usr/sbin; " + server);
     fabric = new TestFabric(file(recipe, "fabric.yaml").toString(), links, faults, options);
   }
 

@@ -105,8 +105,7 @@ final class ServiceHostsLiveTest {
       Path folder, String text, HostOptions hosts, FaultSchedule faults) throws IOException {
     Path file = Files.writeString(folder.resolve("racks.yaml"), text);
     LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, true).withHosts(hosts);
-    return new TestFabric(
-        file.toString(), LinkMode.DIRECT, faults, options.withServers(SERVER, ""));
+    return new TestFabric(file.toString(), LinkMode.DIRECT, faults, options.withServer(SERVER));
   }
 
   private static MemcachedClient client(TestFabric of) {

@@ -84,8 +84,8 @@ final class TcpLiveTest {
     LaunchOptions options =
         new LaunchOptions(PortKind.FFM, TestFabric.SEED, true)
             .withHosts(HostOptions.DEFAULT.withStreams())
-            .withServers(
-                "export PATH=$PATH:/usr/sbin SHARED_SECRET=example; " + files.resolve("serve"), "");
+            .withServer(
+                "export PATH=$PATH:/usr/sbin SHARED_SECRET=example; " + files.resolve("serve"));
     FaultSchedule faults = TestFabric.killed(killable);
     return new TestFabric(
         files.resolve("fabric.yaml").toString(), LinkMode.DIRECT, faults, options);

@@ -1,8 +1,11 @@
 package io.quorate.fabric.server;
 
 import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
 import io.quorate.base.file.Nearest;
 import io.quorate.check.model.Model;
+import io.quorate.fabric.ServiceClass;
+import io.quorate.fabric.UserClass;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
@@ -18,124 +21,78 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.jar.JarFile;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * A user's service classes, as given on the command line.
- *
- * @param service {@code PATH:CLASS}, such as {@code target/tickets.jar:com.example.Tickets}; the
- *     path is a colon-separated list of jars and directories
- * @param model name of the {@link ServiceModel} class on the same path; null for none
- */
-public record ServiceSource(String service, @Nullable String model) {
+/** Loads a user's classes. Those on the same path share a class loader. Thread-safe. */
+public final class UserClasses {
 
-  private static final String EXAMPLE = "write it like target/tickets.jar:com.example.Tickets";
   private static final String CLASS = ".class";
 
-  /** Name of the service's class, without its package and in lower case. */
-  public String name() {
-    return service
-        .substring(service.lastIndexOf(File.pathSeparatorChar) + 1)
-        .replaceFirst(".*[.$]", "")
-        .toLowerCase(Locale.ROOT);
-  }
+  /** A campaign would otherwise load and compile the classes again for each run. */
+  private static final Map<List<Path>, ClassLoader> LOADERS = new ConcurrentHashMap<>();
 
-  /** Returns {@code PATH:CLASS} with absolute paths, for use in another working directory. */
-  public String fromAnywhere() {
-    int colon = service.lastIndexOf(File.pathSeparatorChar);
-    return path(service.substring(0, colon)).stream()
-            .map(each -> each.toAbsolutePath().toString())
-            .collect(Collectors.joining(File.pathSeparator))
-        + service.substring(colon);
-  }
+  private UserClasses() {}
 
   /**
-   * Loads the classes.
+   * Loads a service and its model.
    *
-   * @throws BadFile if the syntax is wrong, a file or class is missing, or a class is unusable
+   * @throws BadFile if a file or class is missing, or a class is unusable
    */
-  public OwnService load() {
-    int colon = service.lastIndexOf(File.pathSeparatorChar);
-    if (colon < 1 || colon == service.length() - 1) {
-      throw BadFile.whole("service \"" + service + "\"", "is not of the form PATH:CLASS", EXAMPLE);
-    }
-    List<Path> path = path(service.substring(0, colon));
-    ClassLoader loader = loader(path);
+  public static OwnService service(ServiceClass source) {
     Constructor<? extends TextService> copies =
-        constructor(loader, path, service.substring(colon + 1), TextService.class);
-    TextService first = create(copies);
-    @SuppressWarnings("rawtypes")
+        constructor("service", source.type(), source.type().name(), TextService.class);
+    String model = source.model();
     ServiceModel<?> specification =
-        model == null ? null : create(constructor(loader, path, model, ServiceModel.class));
-    return new OwnService(() -> create(copies), first::request, specification, null, this);
+        model == null
+            ? null
+            : create(constructor("service", source.type(), model, ServiceModel.class));
+    return new OwnService(() -> create(copies), create(copies)::request, specification, source);
   }
 
-  /**
-   * Loads a {@link ServiceModel} without a service, from {@code PATH:CLASS}.
-   *
-   * @throws BadFile as {@link #load} does
-   */
-  public static Model<?> loadModel(String source) {
-    ServiceModel<?> specification = create(constructor("model", source, ServiceModel.class));
+  /** Loads a {@link ServiceModel} without a service; throws as {@link #service} does. */
+  public static Model<?> model(String source) {
+    UserClass type = UserClass.parse("model", source);
+    ServiceModel<?> specification =
+        create(constructor("model", type, type.name(), ServiceModel.class));
     return new RequestModel<>(specification);
   }
 
-  /**
-   * Loads an {@link OrderingProtocol} from {@code PATH:CLASS}.
-   *
-   * @throws BadFile as {@link #load} does
-   */
-  public static Supplier<OrderingProtocol> loadProtocol(String source) {
+  /** Loads a protocol; throws as {@link #service} does. */
+  public static Supplier<OrderingProtocol> protocol(UserClass type) {
     Constructor<? extends OrderingProtocol> members =
-        constructor("protocol", source, OrderingProtocol.class);
-    var _ = create(members);
+        constructor("protocol", type, type.name(), OrderingProtocol.class);
     return () -> create(members);
   }
 
   private static <T> Constructor<? extends T> constructor(
-      String noun, String source, Class<T> kind) {
-    int colon = source.lastIndexOf(File.pathSeparatorChar);
-    String subject = noun + " \"" + source + "\"";
-    if (colon < 1 || colon == source.length() - 1) {
-      throw BadFile.whole(subject, "is not of the form PATH:CLASS", EXAMPLE);
-    }
-    List<Path> path = path(subject, source.substring(0, colon), EXAMPLE);
-    return constructor(loader(path), path, source.substring(colon + 1), kind);
+      String noun, UserClass onPath, String name, Class<T> kind) {
+    List<Path> path = onPath.path();
+    return constructor(loader(noun + " " + Entry.quoted(onPath.text()), path), path, name, kind);
   }
 
   /**
-   * Loads classes from a colon-separated list of jars and directories.
+   * Loads classes from jars and directories.
    *
    * @throws BadFile about {@code subject} if one of them is missing
    */
-  public static ClassLoader loader(String subject, String classPath) {
-    return loader(path(subject, classPath, "name jars and directories, separated by colons"));
-  }
-
-  private List<Path> path(String text) {
-    return path("service \"" + service + "\"", text, EXAMPLE);
-  }
-
-  private static List<Path> path(String subject, String text, String advice) {
-    List<Path> path = new ArrayList<>();
-    for (String each : text.split(File.pathSeparator, -1)) {
-      Path file = Path.of(each);
-      if (each.isEmpty() || !Files.exists(file)) {
+  public static ClassLoader loader(String subject, List<Path> path) {
+    for (Path each : path) {
+      if (!Files.exists(each)) {
         throw BadFile.whole(
-            subject, "there is no file or directory " + (each.isEmpty() ? "\"\"" : each), advice);
+            subject,
+            "there is no file or directory " + each,
+            "name the jars and directories, separated by colons; for a saved run, with --class-path");
       }
-      if (each.endsWith(".java")) {
+      if (each.toString().endsWith(".java")) {
         throw BadFile.whole(
             subject, each + " is a source file", "compile it, and name the directory or the jar");
       }
-      path.add(file);
     }
-    return path;
+    return LOADERS.computeIfAbsent(path, UserClasses::loader);
   }
 
   /** The loader is never closed, because a class may load others at any time. */
@@ -151,7 +108,7 @@ public record ServiceSource(String service, @Nullable String model) {
               }
             })
             .toArray(URL[]::new);
-    return new URLClassLoader(urls, ServiceSource.class.getClassLoader());
+    return new URLClassLoader(urls, UserClasses.class.getClassLoader());
   }
 
   private static <T> Constructor<? extends T> constructor(

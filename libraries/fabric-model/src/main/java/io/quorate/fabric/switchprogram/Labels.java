@@ -1,4 +1,4 @@
-package io.quorate.fabric.run;
+package io.quorate.fabric.switchprogram;
 
 import io.quorate.spi.Traceable;
 import java.util.function.Supplier;
@@ -47,7 +47,7 @@ public record Labels(Traceable protocol) implements Traceable {
     }
   }
 
-  static String text(Supplier<@Nullable String> label) {
+  public static String text(Supplier<@Nullable String> label) {
     try {
       return cut(label.get());
     } catch (RuntimeException | AssertionError e) {
