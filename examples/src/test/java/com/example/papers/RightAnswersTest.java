@@ -61,7 +61,13 @@ final class RightAnswersTest {
   private static final SetUp LEADER =
       own("votes at the leader", LeaderPaxos::new, THREE, "service.agree=1");
 
-  static final List<SetUp> PAPERS = List.of(NOPAXOS, P4XOS, LEADER);
+  static final List<SetUp> PAPERS =
+      List.of(
+          NOPAXOS,
+          P4XOS,
+          LEADER,
+          own("Mencius", Mencius::new, THREE, "service.agree=1"),
+          own("NetChain", NetChain::new, THREE, "service.agree=1"));
 
   static final List<Row> ROWS =
       List.of(
