@@ -44,10 +44,9 @@ final class TrialClasses {
 
   /** Gives a saved fabric the class path, and says whose code will run. */
   Fabric withClasses(Fabric saved) {
+    List<String> given = classPath == null ? List.of() : List.of(classPath.split(":", 0));
     Fabric fabric =
-        classPath == null
-            ? saved
-            : saved.withClasses(each -> each.on(Path.of(""), List.of(classPath.split(":", 0))));
+        given.isEmpty() ? saved : saved.withClasses(each -> each.on(Path.of(""), given));
     for (UserClass each : fabric.classes()) {
       String path = each.path().stream().map(Path::toString).collect(Collectors.joining(":"));
       console.complain(Printable.line("running the code of " + each.name() + " from " + path));

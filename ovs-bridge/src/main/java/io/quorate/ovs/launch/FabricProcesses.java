@@ -197,7 +197,7 @@ public final class FabricProcesses implements SwitchProcesses {
   /** A user's protocol may fill slots without a request, as Raft does after each election. */
   private boolean hasOrdered(InstanceStatus instance) {
     Fabric fabric = live.fabric().perService().get(instance.serviceIndex());
-    return fabric.ownProtocol() != null && fabric.service().delivery() == Service.Delivery.PACKETS
+    return (fabric.ownProtocol() != null && fabric.service().delivery() == Service.Delivery.PACKETS)
         ? instance.hosts().stream().anyMatch(host -> host.packets() + host.behind() > 0)
         : instance.nextSlot() > 0;
   }

@@ -65,6 +65,9 @@ final class ClientWaits {
     if (!waits.pending.isEmpty()) {
       return "unknown, with " + Line.counted(waits.pending.size(), "request") + " open at the end";
     }
+    if (fabric.ownProtocol() != null) { // The bound follows from the timeouts of Paxos.
+      return String.format(Locale.ROOT, "%,d ms", waits.longestNs / MS);
+    }
     long boundNs = ServiceBound.of(fabric, workload).ns();
     return String.format(
         Locale.ROOT,
