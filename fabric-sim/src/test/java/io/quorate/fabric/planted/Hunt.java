@@ -41,6 +41,12 @@ final class Hunt {
    */
   static final String UNSURE = "-unsure";
 
+  /**
+   * Ends the name of a fabric whose leader loses its frames for 20 ms, which must cost no election.
+   * In a campaign, an election repairs a lost proposal in time.
+   */
+  static final String BRIEF_LOSS = "-brief-loss";
+
   /** Ends the name of a fabric on which every run has a host that refuses writes. */
   static final String REFUSING = "-refusing";
 

@@ -159,6 +159,9 @@ final class PlantedBugsTest {
     if (bug.name().equals("all-unanswered-sent-again")) {
       return Hunt.QUIET;
     }
+    if (bug.name().equals("proposals-not-repeated")) {
+      return Hunt.BRIEF_LOSS;
+    }
     if (bug.name().equals("unsure-reply-not-proved")) {
       return Hunt.UNSURE;
     }

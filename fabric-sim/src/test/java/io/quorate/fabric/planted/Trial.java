@@ -14,6 +14,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.sim.swarm.DrawnServers;
@@ -57,6 +58,7 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
                     Hunt.STRAY,
                     Hunt.BATCHES,
                     Hunt.QUIET,
+                    Hunt.BRIEF_LOSS,
                     Hunt.UNSURE,
                     Hunt.RESTARTS,
                     Hunt.FULL_DISK,
@@ -101,6 +103,12 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
       Workload busy = Workload.parse("memcached:clients=12,think=0,appends=0,bytes=1250");
       return seed -> new Scenario(fabric, busy, faults, seed, STRAY_NS, Protocol.MEMCACHED);
     }
+    if (name.endsWith(Hunt.BRIEF_LOSS)) {
+      Fault cut = new Fault.Partition(List.of("S1"), List.of("S2", "S3"), true);
+      FaultSchedule brief =
+          new FaultSchedule(List.of(new TimedFault(STRAY_NS, STRAY_NS / 10, cut)));
+      return seed -> new Scenario(fabric, workload, brief, seed, QUIET_NS, Protocol.KEY_VALUE);
+    }
     if (name.endsWith(Hunt.QUIET)) {
       List<TimedFault> losses =
           fabric.links().stream()
@@ -141,6 +149,10 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
         result.verdict() instanceof Verdict.Invalid invalid
             ? Stream.of("linearizability: " + invalid.explanation())
             : Stream.empty();
-    return Stream.concat(broken, judged).toList();
+    Stream<String> needless =
+        name.endsWith(Hunt.BRIEF_LOSS) && result.count(Figure.ELECTIONS) > 0
+            ? Stream.of("needless election: the leader has lost only a few frames")
+            : Stream.empty();
+    return Stream.of(broken, judged, needless).flatMap(each -> each).toList();
   }
 }
