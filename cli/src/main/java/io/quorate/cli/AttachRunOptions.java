@@ -168,7 +168,7 @@ final class AttachRunOptions {
       throw BadFile.whole(
           "--model",
           "is for your own clients",
-          "leave out --duration, or choose the protocol with --workload");
+          "leave out --duration, choose the protocol with --workload, or with service.class write --set service.model=CLASS");
     }
     Workload parsed = Workload.parse(Objects.requireNonNullElse(workload, "kv"));
     if (!ServersMain.speaks(parsed.protocol()) && !ownServers) {

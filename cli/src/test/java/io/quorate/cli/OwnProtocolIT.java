@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A user's protocol and service in real switches. */
 final class OwnProtocolIT extends BesideMininet {
@@ -81,13 +83,15 @@ final class OwnProtocolIT extends BesideMininet {
   }
 
   @Tag("long")
-  @Test
-  void anExceptionEndsTheRunWithItsStackTrace() throws IOException, InterruptedException {
-    Invocation run = liveRun("--set=paxos.settings.bug=throw");
+  @ParameterizedTest
+  @CsvSource({"throw, IllegalStateException: the fifth request", "hang, has not returned"})
+  void anExceptionOrAHangEndsTheRunWithItsStackTrace(String bug, String message)
+      throws IOException, InterruptedException {
+    Invocation run = liveRun("--set=paxos.settings.bug=" + bug);
 
     assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATION);
     assertThat(run.out() + run.err())
-        .contains("IllegalStateException: the fifth request", "thesis.Order.receive(Order.java:")
+        .contains(message, "thesis.Order.receive(Order.java:")
         .doesNotContain("at io.quorate.");
   }
 

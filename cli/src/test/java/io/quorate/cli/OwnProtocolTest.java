@@ -136,6 +136,7 @@ final class OwnProtocolTest {
           paxos.protocol=thesis.Order         | is not of the form PATH:CLASS
           paxos.protocol=nowhere:thesis.Order | nowhere
           paxos.settings.bug=[1,2]            | a single value
+          paxos.settings.bog=swap             | did you mean
           service.delivery=state machine      | needs service hosts
           """)
   void aMistakeGetsOneLine(String setting, String reason) {

@@ -297,7 +297,7 @@ final class SweepVerbTest {
     Invocation call = sweep("wan-three-kv --baseline hosts --vary clients=1");
 
     assertThat(call.out())
-        .contains("processing takes no time", "no host for S1-host", "fewer than ten round trips");
+        .contains("processing takes no time", "no link for S1-host", "fewer than ten round trips");
   }
 
   @Test

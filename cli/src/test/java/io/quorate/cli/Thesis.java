@@ -38,6 +38,7 @@ final class Thesis {
           if (bug.equals("throw") && log.size() == 5) {
             throw new IllegalStateException("the fifth request");
           }
+          while (bug.equals("hang") && log.size() == 5) {}
           if (from == ProtocolNode.CLIENT) {
             if (node.id() == 1) {
               append(frame);
@@ -107,7 +108,7 @@ final class Thesis {
   private static final String FABRIC =
       """
       fabric: thesis
-      paxos: {members: [S1, S2, S3], protocol: "classes:thesis.Order"}
+      paxos: {members: [S1, S2, S3], protocol: "classes:thesis.Order", settings: {bug: none}}
       service: {class: "classes:thesis.Tickets"}
       switches: [S1, S2, S3]
       hosts:

@@ -95,10 +95,9 @@ class MicroRaftMember
     return Serialized.read(frame, Object.class).toString().replaceAll(NOISE, "");
   }
 
-  private void follow(RaftNodeReport report) {
-    if (report.getReason() == ROLE_CHANGE
-        && report.getTerm().getLeaderEndpoint() instanceof Peer p) {
-      node.follow(p.getId(), report.getTerm().getTerm());
+  private void follow(RaftNodeReport now) {
+    if (now.getReason() == ROLE_CHANGE && now.getTerm().getLeaderEndpoint() instanceof Peer by) {
+      node.follow(by.getId(), now.getTerm().getTerm());
     }
   }
 

@@ -86,7 +86,7 @@ final class Notes {
     }
     if (summary.has("default-host-links") && !summary.texts("default-host-links").isEmpty()) {
       notes.add(
-          "the file has no host for "
+          "the file gives no link for "
               + String.join(", ", summary.texts("default-host-links"))
               + ", so its link has the default of 20us");
     }

@@ -7,6 +7,7 @@ import io.quorate.base.file.ProgramLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -38,6 +39,7 @@ final class FileEdit {
     if (isKey(setting.key(), "paxos.members") && setting.value().matches("\\d{1,9}")) {
       return withFirstMembers(root, Integer.parseInt(setting.value()));
     }
+    requireKnownSetting();
     boolean isInGroups = isKey(path.getFirst(), "service") && written.services().size() > 1;
     Entry edited = isInGroups ? withGroups(root, group -> set(group, path)) : set(root, path);
     if (isKey(setting.key(), "paxos.members") && !setting.entry().isTable()) {
@@ -46,6 +48,18 @@ final class FileEdit {
     boolean losesDisks =
         isKey(setting.key(), "paxos.durability") && isKey(setting.value(), "volatile");
     return losesDisks ? withGroups(edited, group -> with(group, "disk", null)) : edited;
+  }
+
+  /** A protocol ignores a misspelled setting, so a file that lists settings must list this one. */
+  private void requireKnownSetting() {
+    if (setting.key().startsWith("paxos.settings.") && written.hasPaxos()) {
+      Set<String> known = written.group().protocol().settings().keySet();
+      if (!known.isEmpty() && !known.contains(path.getLast())) {
+        throw bad(
+            "the file has no such setting",
+            "add it there, or else: " + Nearest.advice(path.getLast(), known, "the settings are"));
+      }
+    }
   }
 
   /** Creates the tables that are missing on the way. A list stands for each of its entries. */

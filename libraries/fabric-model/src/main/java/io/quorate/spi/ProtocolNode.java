@@ -93,7 +93,8 @@ public interface ProtocolNode {
     String value = settings().get(name);
     if (value == null) {
       throw new IllegalArgumentException(
-          "there is no setting " + name + "; the settings are " + settings().keySet());
+          "there is no setting %s, only %s; pass --set paxos.settings.%1$s=VALUE, or call a trial's setting()"
+              .formatted(name, settings().keySet()));
     }
     return value;
   }

@@ -379,7 +379,8 @@ public final class AttachedRun {
   private String members(ReplayedRun replayed) {
     int members = attached.fabric().group().members().size();
     long slots = replayed.instances().stream().mapToLong(ReplayReport::nextSlot).max().orElse(0);
-    return "%s %s on the recorded slots (%s)"
-        .formatted(members, replayed.violations().isEmpty() ? "agree" : "DO NOT agree", slots);
+    return replayed.violations().isEmpty()
+        ? "%s agree on the recorded slots (%s)".formatted(members, slots)
+        : "%s, with a violation in the recorded slots (%s)".formatted(members, slots);
   }
 }

@@ -92,6 +92,8 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
   private long encryptionCheckedNs;
   private ProcessFaults faults = ProcessFaults.NONE;
   private boolean mayBlock;
+  private final HangWatch hangWatch = new HangWatch();
+  private final boolean hasUsersCode;
   private boolean hasOwnLoop;
   private boolean isEnding;
   private long endNs;
@@ -123,6 +125,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     checkEncryption();
     this.turn = new SwitchTurn(fabric, frames, this);
     this.files = new SwitchFiles(live, switchName);
+    this.hasUsersCode = !live.fabric().classes().isEmpty();
     this.unused = new UnusedMark(files);
     if (outside != null) {
       outside.keepPortsIn(files.openOutsidePorts());
@@ -227,6 +230,9 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
       var _ = readClock();
       fastPath.runAhead(turn, this::receive);
     }
+    if (hasUsersCode) {
+      hangWatch.start(hang -> new UserFailure(files.own()).write("at " + of.name(), hang));
+    }
     serving = true;
     reloadSettings(); // Commands were rejected during start-up.
     for (int serviceIndex = 0; serviceIndex < instances.all().size(); serviceIndex++) {
@@ -244,6 +250,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
 
   @Override
   public long turn() {
+    hangWatch.turned();
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
       turn.run(task);
     }

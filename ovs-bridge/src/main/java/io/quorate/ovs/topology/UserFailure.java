@@ -30,7 +30,8 @@ public record UserFailure(Path folder) {
     String text = OUR_CALLERS.matcher(trace.toString()).replaceAll("");
     synchronized (UserFailure.class) {
       if (!Files.exists(file())) {
-        UncheckedIo.run(() -> AtomicFile.replace(file(), "your code threw " + where + ": " + text));
+        UncheckedIo.run(
+            () -> AtomicFile.replace(file(), "your code failed " + where + ": " + text));
       }
     }
   }

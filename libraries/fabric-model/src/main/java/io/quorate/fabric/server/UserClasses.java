@@ -116,7 +116,12 @@ public final class UserClasses {
     try {
       Class<?> found = Class.forName(name, true, loader);
       if (!kind.isAssignableFrom(found)) {
-        throw bad(name, "does not implement " + kind.getName(), "see docs/test/testkit.md");
+        throw bad(
+            name,
+            "does not implement " + kind.getName(),
+            kind == OrderingProtocol.class
+                ? "see docs/test/protocols.md"
+                : "see docs/test/testkit.md");
       }
       Constructor<? extends T> constructor = found.asSubclass(kind).getDeclaredConstructor();
       constructor.setAccessible(true);
@@ -128,7 +133,7 @@ public final class UserClasses {
           "is not in "
               + String.join(File.pathSeparator, path.stream().map(Path::toString).toList()),
           known.stream()
-              .filter(each -> each.endsWith("." + name))
+              .filter(each -> ("." + each.replace('$', '.')).endsWith("." + name))
               .findFirst()
               .or(() -> Nearest.of(name, known))
               .map(near -> "did you mean " + near + "?")

@@ -51,6 +51,8 @@ public final class MemberFactory {
   }
 
   /**
+   * The setup of one service at one switch.
+   *
    * @param disk null unless the switch is a durable member
    * @param hosts null in a replay
    * @param hasKeyValueServers true if the hosts run the built-in key-value service
