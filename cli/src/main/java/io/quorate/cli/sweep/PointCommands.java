@@ -207,7 +207,8 @@ public final class PointCommands {
     words.addAll(curve.setUp());
     point.values().entrySet().stream()
         .filter(each -> isFabricKey(each.getKey()))
-        .forEach(each -> add(words, "--set", each.toString()));
+        .forEach(
+            each -> add(words, "--set", each.getKey() + "=" + Variable.inYaml(each.getValue())));
     String faults = curve.faults() == null ? experiment.faults() : curve.faults();
     add(words, "--faults", isFit(point) ? null : point.values().getOrDefault(FAULTS, faults));
     return words;

@@ -1,6 +1,9 @@
 package io.quorate.cli.sweep;
 
 import io.quorate.base.file.BadFile;
+import io.quorate.base.file.Entry;
+import io.quorate.base.file.TextFile;
+import io.quorate.base.file.YamlFile;
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.Baseline;
 import java.util.ArrayList;
@@ -37,7 +40,8 @@ public record Variable(String name, List<String> values) {
   }
 
   /**
-   * Reads {@code NAME=VALUE,VALUE,…}. A comma within brackets or braces belongs to its value.
+   * Reads {@code NAME=VALUE,VALUE,…}. A comma within brackets, braces or double quotes belongs to
+   * its value.
    *
    * @throws BadFile if the text has another form
    */
@@ -47,7 +51,7 @@ public record Variable(String name, List<String> values) {
     if (parts.length < 2 || parts[0].isBlank()) {
       throw BadFile.whole(subject, "is not of the form NAME=VALUE,VALUE", EXAMPLE);
     }
-    List<String> values = split(parts[1]);
+    List<String> values = split(parts[1]).stream().map(each -> bare(subject, each)).toList();
     if (values.contains("")) {
       throw BadFile.whole(subject, "has an empty value", EXAMPLE);
     }
@@ -60,13 +64,32 @@ public record Variable(String name, List<String> values) {
     return new Variable(parts[0].strip(), values);
   }
 
+  /** A value without its double quotes, if {@link #inYaml} can put them back. */
+  private static String bare(String subject, String value) {
+    return value.matches("\"[^\\[{'\\\\].*\"")
+        ? YamlFile.parse(new TextFile(subject, value)).text("a value")
+        : value;
+  }
+
+  /** A value as a fabric file has it. */
+  static String inYaml(String value) {
+    return value.matches("[\\[{'\"].*|[\\w/.][\\w ./$%+-]*(:[\\w./$-]+)*")
+        ? value
+        : Entry.yamlText(value);
+  }
+
   private static List<String> split(String text) {
     List<String> values = new ArrayList<>();
     int depth = 0;
     int start = 0;
+    boolean isQuoted = false;
     for (int at = 0; at < text.length(); at++) {
       char each = text.charAt(at);
-      if (each == '[' || each == '{') {
+      if (each == '"') {
+        isQuoted = !isQuoted;
+      } else if (isQuoted) {
+        at += each == '\\' ? 1 : 0;
+      } else if (each == '[' || each == '{') {
         depth++;
       } else if (each == ']' || each == '}') {
         depth--;

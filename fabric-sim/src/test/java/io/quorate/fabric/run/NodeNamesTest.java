@@ -7,6 +7,7 @@ import io.quorate.base.file.TextFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.NodeNames;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -17,6 +18,7 @@ import io.quorate.fabric.plan.FlowBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Names that look like numbers, like words of flows, or like each other. */
 final class NodeNamesTest {
@@ -64,6 +66,31 @@ final class NodeNamesTest {
     Flow flow = FlowSyntax.flow(named, names);
     assertThat(flow.text(Names.NONE)).endsWith("actions=output:1");
     assertThat(FlowSyntax.flow(flow.text(names), names)).isEqualTo(flow);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"New York", "St. John's, \"NL\"", "../a #: {x} [y] | %s \\", "=1 <b>", "-"})
+  void aSwitchMayHaveAnyName(String name) {
+    String quoted = NodeNames.yaml(name);
+    Fabric fabric = row("a", quoted, "c", "x", "h");
+    Story story =
+        scenario(fabric)
+            .asking("clients=1,think=10ms")
+            .lasting("0.1s")
+            .at("10ms", "link-down: " + NodeNames.yaml("a-" + name), "for: 5ms")
+            .at("30ms", "isolate: " + quoted, "for: 5ms")
+            .at("50ms", "slow-disk: {on: %s, times: 2}".formatted(quoted), "for: 5ms");
+    FaultSchedule faults = story.scenario().faults();
+    Names names = new FlowBook(fabric).names(fabric.switches().getFirst());
+
+    assertThat(story.isFine().count(Figure.FAULTS)).isEqualTo(3);
+    assertThat(FabricFile.parse(new TextFile("saved", FabricFile.write(fabric)))).isEqualTo(fabric);
+    assertThat(FaultFile.parse(new TextFile("saved", FaultFile.write(faults)), fabric))
+        .isEqualTo(faults);
+    assertThat(FlowSyntax.flow("actions=output:" + Names.written(name), names).text(Names.NONE))
+        .endsWith("output:1");
+    assertThat(NodeNames.word(name)).matches("\\w+~[0-9a-f]{8}");
   }
 
   @Test

@@ -95,7 +95,16 @@ final class BaselineRewrite {
     return new Switch(
         name,
         ports.stream().sorted(Comparator.comparingInt(Switch.Port::number)).toList(),
-        wasHost(name) || memberHosts.containsValue(name));
+        wasHost(name) || memberHosts.containsValue(name),
+        positionOf(name));
+  }
+
+  private @Nullable Position positionOf(String node) {
+    return old.switches().stream()
+        .filter(each -> each.name().equals(node))
+        .findFirst()
+        .map(Switch::position)
+        .orElse(null);
   }
 
   private boolean wasHost(String node) {
@@ -202,7 +211,8 @@ final class BaselineRewrite {
   }
 
   private String addMemberHost(String switchName, @Nullable Host first) {
-    String stem = switchName.substring(0, Math.min(switchName.length(), STEM_CHARS_MAX));
+    String word = NodeNames.word(switchName);
+    String stem = word.substring(0, Math.min(word.length(), STEM_CHARS_MAX));
     String name = unused(stem + "-host");
     ports.put(name, new ArrayList<>());
     addPort(name, switchName);

@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 /** The names that a fabric file declares, and where. */
 final class DeclaredNames {
 
-  private static final int CHARS_MAX = 32;
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]*");
 
   private final String kind;
@@ -24,7 +23,7 @@ final class DeclaredNames {
 
   /** Takes a new name of a node or port. */
   String declare(Entry entry) {
-    return declare(entry, ofNetwork(entry, CHARS_MAX));
+    return declare(entry, ofNetwork(entry, NodeNames.CHARS_MAX));
   }
 
   String declare(Entry entry, String name) {
@@ -63,6 +62,11 @@ final class DeclaredNames {
   /** A text that follows {@link NodeNames}. */
   static String ofNetwork(Entry entry, int charsMax) {
     return checked(entry, charsMax, NodeNames.RULE, NodeNames.ADVICE);
+  }
+
+  /** A host's name is one word, since its servers and clients pass it on. */
+  static String ofHost(Entry entry) {
+    return checked(entry, NodeNames.WORD_CHARS_MAX, NodeNames.WORD, NodeNames.WORD_ADVICE);
   }
 
   /** A text of letters, digits, and {@code _ . -}, beginning with a letter. */

@@ -32,8 +32,9 @@ final class FabricReader {
    *   <dd>The fabric's name: letters, digits, {@code _}, {@code .} and {@code -}, beginning with a
    *       letter. Required.
    *   <dt>{@code switches}
-   *   <dd>All switches, each as a name of up to 32 characters, or as {@code {name: S1, ports: {1:
-   *       S2}}}. Required.
+   *   <dd>All switches, each as a name of up to 100 characters, or as {@code {name: S1, ports: {1:
+   *       S2}}}. Pages draw one with {@code position: [40.7, -74.0]} at that latitude and
+   *       longitude. Required.
    *   <dt>{@code hosts}
    *   <dd>Clients, service hosts and ordinary hosts. At least one client or ordinary host is
    *       required.

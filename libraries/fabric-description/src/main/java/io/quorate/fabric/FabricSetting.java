@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
  */
 public record FabricSetting(String key, String value) {
 
-  private static final Pattern KEY = Pattern.compile("[\\w-]+(\\.[\\w-]+){0,7}");
+  private static final Pattern KEY =
+      Pattern.compile("[\\w-]+(\\.[\\w-]+){0,7}|(links|hosts)\\..+\\.[\\w-]+");
   private static final int VALUE_CHARS_MAX = 4_096;
 
   /**

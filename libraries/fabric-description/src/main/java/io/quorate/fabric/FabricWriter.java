@@ -215,8 +215,11 @@ final class FabricWriter {
       ports.append(more.isEmpty() ? yaml(port.peer()) : "{to: " + yaml(port.peer()) + more + "}");
     }
     line(
-        "  - {name: %s, ports: {%s}%s}",
-        yaml(node.name()), ports, node.isHost() ? ", host: yes" : "");
+        "  - {name: %s, ports: {%s}%s%s}",
+        yaml(node.name()),
+        ports,
+        node.isHost() ? ", host: yes" : "",
+        node.position() == null ? "" : ", position: " + node.position().yaml());
   }
 
   private static String switchesOf(Fabric fabric, Host host) {

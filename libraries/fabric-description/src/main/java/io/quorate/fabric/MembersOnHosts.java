@@ -45,7 +45,7 @@ final class MembersOnHosts {
       hosts.add(at, new Host(server, host.role(), member, host.ipv4(), host.mac(), host.group()));
       links.add(MemberHost.NO_DISTANCE.link(server + "-" + member, server, member, false, 0));
     }
-    switches.add(new Switch(member, ports, true));
+    switches.add(new Switch(member, ports, true, null));
   }
 
   private static boolean hasServer(Host host, List<Tenant> services) {
@@ -74,7 +74,9 @@ final class MembersOnHosts {
 
   /** A run of release 0.8.0 has saved its baseline's hosts without the key {@code host}. */
   void markAsHost(String member) {
-    switches.replaceAll(
-        each -> each.name().equals(member) ? new Switch(member, each.ports(), true) : each);
+    switches.replaceAll(each ->
+        each.name().equals(member)
+            ? new Switch(member, each.ports(), true, each.position())
+            : each);
   }
 }

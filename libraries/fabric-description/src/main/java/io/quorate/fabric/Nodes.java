@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The switches and hosts that a fabric file declares, in file order. */
 final class Nodes {
 
-  static final int SWITCHES_MAX = 512;
+  static final int SWITCHES_MAX = 1_024;
 
   /**
    * A switch as declared.
@@ -21,7 +21,8 @@ final class Nodes {
    * @param ports the numbers the file gives to ports, or null
    * @param isHost the key by which a saved file marks a member's host, or null
    */
-  record SwitchDraft(String name, @Nullable Entry ports, @Nullable Entry isHost) {}
+  record SwitchDraft(
+      String name, @Nullable Entry ports, @Nullable Entry isHost, @Nullable Position position) {}
 
   /**
    * A host as declared.
@@ -162,11 +163,13 @@ final class Nodes {
   private void readSwitch(Entry entry) {
     SwitchDraft declared;
     if (entry.isTable()) {
-      Fields fields = entry.fields("a switch", List.of("name", "ports", "host"));
+      Fields fields = entry.fields("a switch", List.of("name", "ports", "host", "position"));
       String name = names.declare(fields.need("name", "name: S1"));
-      declared = new SwitchDraft(name, fields.get("ports"), fields.get("host"));
+      Entry at = fields.get("position");
+      Position position = at == null ? null : Position.read(at);
+      declared = new SwitchDraft(name, fields.get("ports"), fields.get("host"), position);
     } else {
-      declared = new SwitchDraft(names.declare(entry), null, null);
+      declared = new SwitchDraft(names.declare(entry), null, null, null);
     }
     switches.add(declared);
     switchNames.add(declared.name());
@@ -196,7 +199,8 @@ final class Nodes {
       throw value.bad("an empty list", "name at least one, like [h1, h2, h3]");
     }
     for (Entry name : named) {
-      hosts.add(new HostDraft(names.declare(name), role, on, name, fields));
+      hosts.add(
+          new HostDraft(names.declare(name, DeclaredNames.ofHost(name)), role, on, name, fields));
     }
     for (String own : List.of("ip", "mac")) {
       Entry given = fields.key(own);

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param name unique among switches and hosts
  * @param ports ascending by number, from 1
  * @param isHost true for an end host that runs a member, and therefore a switch's programs
+ * @param position where pages draw it; null for anywhere
  */
-public record Switch(String name, List<Port> ports, boolean isHost) {
+public record Switch(String name, List<Port> ports, boolean isHost, @Nullable Position position) {
 
   /**
    * One port.
@@ -40,12 +41,12 @@ public record Switch(String name, List<Port> ports, boolean isHost) {
 
   /** A real switch. */
   public Switch(String name, List<Port> ports) {
-    this(name, ports, false);
+    this(name, ports, false, null);
   }
 
   /** The same node with other ports. */
   public Switch with(List<Port> otherPorts) {
-    return new Switch(name, otherPorts, isHost);
+    return new Switch(name, otherPorts, isHost, position);
   }
 
   /** The settings of a VXLAN port; null for any other port number. */

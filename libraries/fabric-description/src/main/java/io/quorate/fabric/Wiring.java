@@ -101,7 +101,8 @@ final class Wiring {
     return new Switch(
         draft.name(),
         new PortNumberReader(draft.name(), of(draft.name())).read(draft.ports(), running),
-        isHost);
+        isHost,
+        draft.position());
   }
 
   /** True if the switch has exactly one link to another switch. */
@@ -147,7 +148,8 @@ final class Wiring {
     LinkFields properties =
         LinkFields.read(fields, ofHost ? LinkFields.OF_HOST : LinkFields.BETWEEN_SWITCHES);
     Entry given = fields.get("name");
-    String name = given == null ? defaultName(a, b) : DeclaredNames.ofNetwork(given, 65);
+    String name =
+        given == null ? defaultName(a, b) : DeclaredNames.ofNetwork(given, 3 * NodeNames.CHARS_MAX);
     Entry backup = fields.get("backup");
     boolean spare = backup != null && backup.yesOrNo();
     Entry bfd = fields.get("bfd");

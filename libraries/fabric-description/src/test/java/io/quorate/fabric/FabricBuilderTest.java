@@ -94,7 +94,7 @@ final class FabricBuilderTest {
           host("ip: 300.1.2.3", host -> host.ip("300.1.2.3")),
           host("mac: none", host -> host.mac("none")),
           host("group: 9", host -> host.group(9)),
-          link("name: S 1", link -> link.name("S 1")),
+          link("name: \" S\"", link -> link.name(" S")),
           link("latency: 61s", link -> link.latency(Duration.ofSeconds(61))),
           link("latency: -5ns", link -> link.latency(Duration.ofNanos(-5))),
           link("bandwidth: -1bit/s", link -> link.bitsPerSecond(-1)),

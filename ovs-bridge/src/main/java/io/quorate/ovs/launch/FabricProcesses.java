@@ -2,6 +2,7 @@ package io.quorate.ovs.launch;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.NodeNames;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
@@ -123,9 +124,9 @@ public final class FabricProcesses implements SwitchProcesses {
       Servers.restart(live, options);
     }
     startAsBefore(
-        ended.stream()
-            .filter(each -> each.startsWith(SWITCH))
-            .map(each -> each.substring(SWITCH.length()))
+        live.switches().stream()
+            .map(Switch::name)
+            .filter(each -> ended.contains(processName(each)))
             .toList());
     return true;
   }
@@ -307,7 +308,7 @@ public final class FabricProcesses implements SwitchProcesses {
   }
 
   public static String processName(String switchName) {
-    return SWITCH + switchName;
+    return SWITCH + NodeNames.word(switchName);
   }
 
   public RunningProcess process(String switchName) {

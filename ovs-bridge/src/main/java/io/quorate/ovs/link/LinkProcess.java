@@ -5,6 +5,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.NodeNames;
 import io.quorate.fabric.machines.Part;
 import io.quorate.ovs.process.JavaCommand;
 import io.quorate.trunk.socket.ControlSocket;
@@ -45,7 +46,11 @@ public final class LinkProcess {
 
   /** An argument, in place of the capture, that limits the process to these links. */
   public static String only(List<Link> links) {
-    return ONLY + String.join(",", links.stream().map(Link::name).toList());
+    return ONLY + String.join(",", links.stream().map(LinkProcess::word).toList());
+  }
+
+  private static String word(Link link) {
+    return NodeNames.word(link.name());
   }
 
   /** Runs it: {@code FABRIC SOCKET SEED [CAPTURE | --only=LINK,...]}. */
@@ -61,7 +66,7 @@ public final class LinkProcess {
     List<String> named =
         isPart ? List.of(arguments[3].substring(ONLY.length()).split(",", -1)) : List.of();
     List<Link> links =
-        fabric.links().stream().filter(each -> !isPart || named.contains(each.name())).toList();
+        fabric.links().stream().filter(each -> !isPart || named.contains(word(each))).toList();
     LinkCapture capture =
         arguments.length == 4 && !isPart ? new LinkCapture(fabric, Path.of(arguments[3])) : null;
     Set<String> serviceHosts =

@@ -2,6 +2,7 @@ package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.NodeNames;
 import io.quorate.hosts.driver.FilesKeeper;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.topology.RunFile;
@@ -56,7 +57,9 @@ record LiveFilesKeeper(
     Path all = RunFile.SWITCHES.in(runDirectory);
     Path own = all.relativize(target);
     Path source =
-        all.resolve(member).resolve(own.subpath(1, own.getNameCount())).resolveSibling(file);
+        all.resolve(NodeNames.word(member))
+            .resolve(own.subpath(1, own.getNameCount()))
+            .resolveSibling(file);
     boolean isNear = Files.exists(source);
     if (isNear) {
       keeper.beside(() -> copy(source, target), done);

@@ -5,6 +5,7 @@ import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.file.BadFile;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.NodeNames;
 import io.quorate.fabric.Switch;
 import io.quorate.hosts.ServiceHosts;
 import io.quorate.ovs.edge.OutsideEdge;
@@ -86,7 +87,7 @@ public final class SwitchFiles {
 
   /** Everything of the switch but its recorded inputs. */
   public Path own() {
-    return RunFile.SWITCHES.in(directory).resolve(switchName);
+    return RunFile.SWITCHES.in(directory).resolve(NodeNames.word(switchName));
   }
 
   /**
@@ -97,7 +98,8 @@ public final class SwitchFiles {
     String later = groups.isEmpty() ? "" : serviceIndex + "-" + groups.get(serviceIndex);
     Path all = RunFile.SWITCHES.in(directory);
     boolean isRebuilt =
-        switches.stream().anyMatch(each -> Files.isDirectory(all.resolve(each).resolve(later)));
+        switches.stream()
+            .anyMatch(each -> Files.isDirectory(all.resolve(NodeNames.word(each)).resolve(later)));
     return own().resolve(isRebuilt ? later : Integer.toString(serviceIndex));
   }
 
@@ -164,7 +166,7 @@ public final class SwitchFiles {
   }
 
   public Path faults() {
-    return RunFile.PROCESS_FAULTS.in(directory).resolve(switchName);
+    return RunFile.PROCESS_FAULTS.in(directory).resolve(NodeNames.word(switchName));
   }
 
   /** The intact log, saved during a log-lost fault. */
@@ -256,7 +258,7 @@ public final class SwitchFiles {
   }
 
   Path inputs(int serviceIndex, int start) {
-    String name = switchName + "-" + serviceIndex + "-" + start + ".inputs";
+    String name = NodeNames.word(switchName) + "-" + serviceIndex + "-" + start + ".inputs";
     return RunFile.INPUTS.in(directory).resolve(name);
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.fabric.NodeNames;
 import io.quorate.ovs.limits.MemoryShares;
 import io.quorate.ovs.mininet.Deployments;
 import io.quorate.ovs.port.PortLoop;
@@ -84,7 +85,9 @@ public final class SwitchMain {
   /** Must be opened before privileges are dropped. */
   private static PrintStream log(Path directory, String name) {
     Path file =
-        RunFile.LOGS.in(directory).resolve(Deployment.SWITCH_PROCESS_PREFIX + name + ".log");
+        RunFile.LOGS
+            .in(directory)
+            .resolve(Deployment.SWITCH_PROCESS_PREFIX + NodeNames.word(name) + ".log");
     try {
       return new PrintStream(
           Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND),

@@ -7,6 +7,7 @@ import io.quorate.base.unit.SizeUnits;
 import io.quorate.base.unit.TimeUnits;
 import io.quorate.base.unit.TypedNumber;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -52,7 +53,11 @@ public final class Units {
    * @param complaint creates the exception for invalid text
    */
   public static long timeNs(Complaint complaint, String text, long minNs, long maxNs) {
-    long ns = whole(complaint, text, parsed(complaint, text, TimeUnits::exactNs), "ns");
+    BigDecimal exact = parsed(complaint, text, TimeUnits::exactNs);
+    // What would round to no time at all is more likely a wrong unit.
+    boolean isRounded = exact.compareTo(BigDecimal.ONE) > 0 && exact.scale() > 0;
+    long ns =
+        whole(complaint, text, isRounded ? exact.setScale(0, RoundingMode.HALF_UP) : exact, "ns");
     return within(complaint, text, ns, minNs, maxNs, time(minNs), time(maxNs));
   }
 

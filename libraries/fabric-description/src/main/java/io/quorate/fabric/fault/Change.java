@@ -1,5 +1,6 @@
 package io.quorate.fabric.fault;
 
+import io.quorate.fabric.NodeNames;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Quorums;
@@ -131,8 +132,8 @@ public sealed interface Change {
         field(fields, "learn", learn);
       }
       case Whole(List<String> acceptors, List<String> learners, int phase1, int phase2) -> {
-        fields.add("acceptors: " + acceptors);
-        fields.add("learners: " + learners);
+        fields.add("acceptors: " + NodeNames.yaml(acceptors));
+        fields.add("learners: " + NodeNames.yaml(learners));
         fields.add(phase1 == DEFAULT ? "" : "phase1: " + phase1);
         fields.add(phase2 == DEFAULT ? "" : "phase2: " + phase2);
       }
@@ -142,6 +143,6 @@ public sealed interface Change {
   }
 
   private static void field(List<String> fields, String key, List<String> names) {
-    fields.add(names.isEmpty() ? "" : key + ": " + names);
+    fields.add(names.isEmpty() ? "" : key + ": " + NodeNames.yaml(names));
   }
 }

@@ -1,5 +1,7 @@
 package io.quorate.fabric.fault;
 
+import static io.quorate.fabric.NodeNames.yaml;
+
 import io.quorate.base.file.TextFile;
 import io.quorate.base.file.Units;
 import io.quorate.base.file.YamlFile;
@@ -56,7 +58,7 @@ public sealed interface Fault {
 
     @Override
     default String settings() {
-      return node();
+      return yaml(node());
     }
 
     @Override
@@ -72,7 +74,7 @@ public sealed interface Fault {
 
     @Override
     default String settings() {
-      return host();
+      return yaml(host());
     }
 
     @Override
@@ -93,7 +95,8 @@ public sealed interface Fault {
 
     @Override
     default String settings() {
-      return "{link: %s, probability: %s}".formatted(link(), Units.probability(probability()));
+      return "{link: %s, probability: %s}"
+          .formatted(yaml(link()), Units.probability(probability()));
     }
 
     @Override
@@ -149,7 +152,7 @@ public sealed interface Fault {
 
     @Override
     public String settings() {
-      return link;
+      return yaml(link);
     }
 
     @Override
@@ -175,7 +178,7 @@ public sealed interface Fault {
 
     @Override
     public String settings() {
-      return "{from: %s, to: %s%s}".formatted(from, to, oneWay ? ", one-way: yes" : "");
+      return "{from: %s, to: %s%s}".formatted(yaml(from), yaml(to), oneWay ? ", one-way: yes" : "");
     }
 
     @Override
@@ -219,7 +222,7 @@ public sealed interface Fault {
     @Override
     public String settings() {
       return "{link: %s, probability: %s, hold: %s}"
-          .formatted(link, Units.probability(probability), Units.time(holdNs));
+          .formatted(yaml(link), Units.probability(probability), Units.time(holdNs));
     }
 
     @Override
@@ -238,8 +241,8 @@ public sealed interface Fault {
 
     @Override
     public String settings() {
-      return "{link: %s-%s, extra: %s, one-way: yes}"
-          .formatted(sender, receiver, Units.time(extraNs));
+      return "{link: %s, extra: %s, one-way: yes}"
+          .formatted(yaml(sender + "-" + receiver), Units.time(extraNs));
     }
 
     @Override
@@ -258,7 +261,7 @@ public sealed interface Fault {
 
     @Override
     public String settings() {
-      return "{link: %s, extra: %s}".formatted(link, Units.time(extraNs));
+      return "{link: %s, extra: %s}".formatted(yaml(link), Units.time(extraNs));
     }
 
     @Override
@@ -299,7 +302,11 @@ public sealed interface Fault {
     @Override
     public String settings() {
       return "{link: %s, %s: %s%s}"
-          .formatted(link, harm, frames, delayNs == 0 ? "" : ", by: " + Units.time(delayNs));
+          .formatted(
+              yaml(link),
+              harm,
+              yaml(frames.stream().map(NthFrame::toString).toList()),
+              delayNs == 0 ? "" : ", by: " + Units.time(delayNs));
     }
 
     @Override
@@ -353,7 +360,7 @@ public sealed interface Fault {
 
     @Override
     public String settings() {
-      return "{to: " + to + "}";
+      return "{to: " + yaml(to) + "}";
     }
 
     @Override
@@ -376,7 +383,7 @@ public sealed interface Fault {
 
     @Override
     public String settings() {
-      return "{on: %s, rate: %s}".formatted(node, Units.factor(rate));
+      return "{on: %s, rate: %s}".formatted(yaml(node), Units.factor(rate));
     }
 
     @Override
@@ -403,7 +410,7 @@ public sealed interface Fault {
     @Override
     public String settings() {
       return "{on: %s, %s: %s ticks}"
-          .formatted(node, ticks > 0 ? "ahead" : "back", Math.abs(ticks));
+          .formatted(yaml(node), ticks > 0 ? "ahead" : "back", Math.abs(ticks));
     }
 
     @Override
@@ -469,7 +476,7 @@ public sealed interface Fault {
 
     @Override
     public String settings() {
-      return "{on: %s, extra: %s}".formatted(node, Units.time(extraNs));
+      return "{on: %s, extra: %s}".formatted(yaml(node), Units.time(extraNs));
     }
 
     @Override
@@ -490,7 +497,7 @@ public sealed interface Fault {
 
     @Override
     public String settings() {
-      return "{on: %s, times: %s}".formatted(node, times);
+      return "{on: %s, times: %s}".formatted(yaml(node), times);
     }
 
     @Override

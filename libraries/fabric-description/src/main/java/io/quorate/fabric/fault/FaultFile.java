@@ -54,6 +54,6 @@ public final class FaultFile {
 
   /** Quotes a text that has YAML metacharacters. */
   private static String inYaml(String text) {
-    return PLAIN.matcher(text).matches() ? text : "'" + text + "'";
+    return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "''") + "'";
   }
 }

@@ -54,7 +54,7 @@ public record Names(
         NAME.matcher(name).matches()
             && Ports.reserved(name) < 0
             && !WORDS.contains(name.toLowerCase(Locale.ROOT));
-    return isPlain ? name : '"' + name + '"';
+    return isPlain ? name : '"' + name.replace("\"", "\\x22") + '"';
   }
 
   private static void checkPort(String name) {

@@ -2,6 +2,7 @@ package io.quorate.hosts.site;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.NodeNames;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.packet.MacAddress;
 import java.util.ArrayList;
@@ -48,7 +49,13 @@ public final class OutsideClients {
             client
                 .map(Host::mac)
                 .orElseGet(() -> MacAddress.ofPaxosNode(service.group().id(), node));
-        all.add(new Host("outside-" + name, Host.Role.CLIENT, name, FIRST_ADDRESS + index, mac));
+        all.add(
+            new Host(
+                "outside-" + NodeNames.word(name),
+                Host.Role.CLIENT,
+                name,
+                FIRST_ADDRESS + index,
+                mac));
       }
     }
     return all;

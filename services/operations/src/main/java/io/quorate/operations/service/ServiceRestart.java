@@ -10,10 +10,10 @@ import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.plan.FolderVote;
 import io.quorate.operations.server.FormerLog;
 import io.quorate.operations.server.PreparedRestart;
-import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.SlowWait;
@@ -85,7 +85,7 @@ public record ServiceRestart(RunningService service) {
     long base = service.restartAt(member).base();
     List<Long> switches =
         LiveFabric.open(runDirectory).processes().stream()
-            .filter(each -> each.name().startsWith(FabricProcesses.processName("")))
+            .filter(each -> each.name().startsWith(Deployment.SWITCH_PROCESS_PREFIX))
             .map(RunningProcess::pid)
             .distinct()
             .toList();
