@@ -13,6 +13,7 @@ import io.quorate.ovs.mininet.AttachedRoot;
 import io.quorate.ovs.mininet.AttachedSettings;
 import io.quorate.ovs.mininet.AttachedVariant;
 import io.quorate.ovs.mininet.Mininet;
+import io.quorate.ovs.mininet.RoleOptions;
 import io.quorate.ovs.run.AttachPlan;
 import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.PlayableFaults;
@@ -23,7 +24,6 @@ import io.quorate.ovs.topology.UpOptions;
 import io.quorate.paxos.Durability;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -51,8 +51,6 @@ final class AttachVerb implements Callable<Integer>, Checkable {
 
   private static final int PORT_MAX = 65_535;
   private static final int PORT = 7_000;
-  private static final long ELECTION_NS_MIN = 10_000_000;
-  private static final long ELECTION_NS_MAX = 10_000_000_000L;
   private static final long LINK_DELAY_NS_MAX = 100_000_000;
 
   private final Console console;
@@ -60,51 +58,7 @@ final class AttachVerb implements Callable<Integer>, Checkable {
   @Option(names = "--mininet", description = "Attach to the Mininet that runs on this machine.")
   private boolean mininet;
 
-  @Option(
-      names = "--switches",
-      split = ",",
-      paramLabel = "S",
-      description =
-          "Switches that run a replica, separated by commas. Default: all switches if there"
-              + " are at most five, otherwise three switches that have hosts.")
-  private List<String> switches = List.of();
-
-  @Option(
-      names = "--standby",
-      split = ",",
-      paramLabel = "S",
-      description = "Switches whose replicas wait until a fault file adds them to the group.")
-  private List<String> standby = List.of();
-
-  @Option(
-      names = "--leader",
-      paramLabel = "S",
-      description = "The switch of the initial leader. Default: the first.")
-  private String leader = "";
-
-  @Option(
-      names = "--ingress",
-      split = ",",
-      paramLabel = "S",
-      description = "Further switches, without a replica, to which clients are connected.")
-  private List<String> ingress = List.of();
-
-  @Option(
-      names = "--clients",
-      split = ",",
-      paramLabel = "H",
-      description =
-          "Hosts that may send requests. Default: those of the --ingress switches, or else the"
-              + " first host.")
-  private List<String> clients = List.of();
-
-  @Option(
-      names = "--hosts",
-      split = ",",
-      paramLabel = "H",
-      description =
-          "Hosts that run the service. Default: the other hosts on the replicas' switches.")
-  private List<String> hosts = List.of();
+  @Mixin private RoleFlags roles = new RoleFlags();
 
   @Option(
       names = "--service",
@@ -113,15 +67,6 @@ final class AttachVerb implements Callable<Integer>, Checkable {
           "Address of the service; must be unused. Default: 10.0.0.100:7000, or another free"
               + " address in the clients' subnet.")
   private @Nullable String service;
-
-  @Option(
-      names = "--election-timeout",
-      paramLabel = "TIME",
-      converter = TimeConverter.class,
-      description =
-          "How long the leader must be silent before an election starts. Default: ten round"
-              + " trips between the replicas, at least 200ms.")
-  private @Nullable Long electionNs;
 
   @Option(
       names = "--durable",
@@ -234,12 +179,8 @@ final class AttachVerb implements Callable<Integer>, Checkable {
           "--mininet is required",
           ShellText.asCalled(console, "write quorate attach --mininet, or --clean"));
     }
-    if (electionNs != null && (electionNs < ELECTION_NS_MIN || electionNs > ELECTION_NS_MAX)) {
-      throw BadFile.whole(
-          "--election-timeout " + Units.time(electionNs),
-          "is out of range",
-          "write " + Units.time(ELECTION_NS_MIN) + " to " + Units.time(ELECTION_NS_MAX));
-    }
+    long electionNs = roles.electionNs();
+    RoleOptions named = roles.options();
     int colon = service == null ? -1 : colonOf(service);
     String obstacle = cache ? DatapathKind.XDP.obstacle() : "";
     if (!obstacle.isEmpty()) {
@@ -251,18 +192,18 @@ final class AttachVerb implements Callable<Integer>, Checkable {
     return new AttachOptions(
         directory(),
         ovsDirectory == null ? AttachOptions.defaultOvsDirectory() : ovsDirectory,
-        settings.members(switches),
-        standby,
-        ingress,
-        settings.leader(leader),
-        clients,
-        hosts,
+        settings.members(named.switches()),
+        named.standby(),
+        named.ingress(),
+        settings.leader(named.leader()),
+        named.clients(),
+        named.hosts(),
         service == null ? "" : service.substring(0, colon),
         service == null ? PORT : Integer.parseInt(service.substring(colon + 1)),
         settings.isDurable(needsDisks) || run.drawsFaults()
             ? Durability.DURABLE
             : Durability.VOLATILE,
-        Objects.requireNonNullElse(electionNs, 0L),
+        electionNs,
         cache,
         variant(settings));
   }
@@ -303,7 +244,9 @@ final class AttachVerb implements Callable<Integer>, Checkable {
         || Integer.parseInt(port) > PORT_MAX
         || !isAddress(service.substring(0, colon))) {
       throw BadFile.whole(
-          "--service " + service, "is not an address and port", "write 10.0.0.100:7000");
+          "--service " + service,
+          "is not an address and port",
+          "write 10.0.0.100:7000, or for a class --set service.class=PATH:CLASS");
     }
     return colon;
   }

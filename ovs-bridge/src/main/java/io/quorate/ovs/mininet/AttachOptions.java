@@ -3,7 +3,6 @@ package io.quorate.ovs.mininet;
 import io.quorate.paxos.Durability;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Options for attaching to an existing network. Switches, hosts and addresses that are left empty
@@ -53,8 +52,12 @@ public record AttachOptions(
     hosts = List.copyOf(hosts);
   }
 
+  RoleOptions roles() {
+    return new RoleOptions(switches, standby, ingress, leader, clients, hosts);
+  }
+
   List<String> namedSwitches() {
-    return Stream.of(switches, standby, ingress).flatMap(List::stream).toList();
+    return roles().namedSwitches();
   }
 
   /** Where Open vSwitch runs, as its own programs find it. */

@@ -4,36 +4,18 @@ import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.ovs.mininet.Mininet.FoundHost;
 import io.quorate.ovs.topology.NetworkInterface;
 import io.quorate.ovs.topology.TopologyException;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
+import io.quorate.paxos.Durability;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Gives the switches and hosts of a discovered network their roles: as the options say, and else by
- * choice. Replicas talk in Ethernet frames, so all are on one <em>segment</em>: switches that links
- * join without a router. Only clients may be elsewhere.
- */
+/** The {@link RoleChoice} for a running network, with its interfaces, routes and addresses. */
 final class AttachRoles {
 
-  /** In a network up to this size, every switch runs a replica. */
-  private static final int SMALL_SWITCHES = 5;
-
-  /** In a larger one these do: each costs a process, and the network needs the processors. */
-  private static final int VOTERS = 3;
-
-  /** The fewest servers that have a majority without one of them. */
-  private static final int TOLERANT_SERVERS = 3;
-
-  private static final int SERVERS_EACH_MAX = 3;
-  private static final int LEARNERS_MAX = 3;
   private static final String USUAL_ADDRESS = "10.0.0.100";
   private static final int USUAL_HOST_NUMBER = 100;
 
@@ -41,8 +23,7 @@ final class AttachRoles {
   private final AttachOptions options;
   private final List<String> segment;
   private final HostInterfaces interfaces;
-  private final List<FoundHost> hosts;
-  private final List<String> voters;
+  private final RoleChoice<FoundHost> choice;
   private final List<FoundHost> clients;
   private final List<FoundHost> servers;
 
@@ -55,21 +36,11 @@ final class AttachRoles {
   AttachRoles(Mininet found, SwitchGraph graph, AttachOptions options) {
     this.found = found;
     this.options = options;
-    refuseTwice("switch", options.namedSwitches());
-    refuseTwice("host", concat(options.clients(), options.hosts()));
-    this.segment = chooseSegment(graph);
+    this.segment = RoleChoice.segment(found.switches(), graph, found.hosts(), options.roles());
     this.interfaces = new HostInterfaces(found, segment);
-    this.hosts = interfaces.first();
-    this.voters = options.switches().isEmpty() ? chooseVoters() : options.switches();
-    if (!voters.contains(leader())) {
-      throw new TopologyException(
-          "the leader %s runs no replica; give --leader one of %s"
-              .formatted(leader(), String.join(", ", voters)));
-    }
-    List<FoundHost> asking =
-        options.clients().isEmpty() ? chooseClients() : named(options.clients());
-    List<FoundHost> serving =
-        options.hosts().isEmpty() ? chooseServers(asking) : named(options.hosts());
+    this.choice = new RoleChoice<>(segment, found.hosts(), interfaces.first(), options.roles());
+    List<FoundHost> asking = choice.clients();
+    List<FoundHost> serving = choice.servers();
     serving.forEach(this::refuseRemote);
     String target =
         options.serviceAddress().isEmpty()
@@ -82,178 +53,18 @@ final class AttachRoles {
             .map(each -> interfaces.ofServer(each, asker, options.servicePort()))
             .toList();
     clients.stream()
-        .filter(each -> !isOnSegment(each))
+        .filter(each -> !interfaces.isOnSegment(each))
         .forEach(each -> gateways.put(each.name(), findGateway(each)));
     this.serviceAddress =
         options.serviceAddress().isEmpty() ? chooseAddress() : options.serviceAddress();
     refuseUnreachableAddress();
   }
 
-  private static void refuseTwice(String what, List<String> names) {
-    for (String name : names) {
-      if (names.indexOf(name) != names.lastIndexOf(name)) {
-        throw new TopologyException(
-            "%s %s is named twice; each can have only one role".formatted(what, name));
-      }
-    }
-  }
-
-  // ---------------------------------------------------------------- switches
-
-  /** That of what the options name, or else the one with the most hosts. */
-  private List<String> chooseSegment(SwitchGraph graph) {
-    List<String> named = options.namedSwitches();
-    Map<String, Integer> sizes = new LinkedHashMap<>();
-    found.switches().forEach(each -> sizes.put(each, graph.joinedTo(each).size()));
-    // A host counts in its largest segment only, and so not in a management network.
-    List<FoundHost> counted =
-        found.hosts().stream()
-            .map(FoundHost::name)
-            .distinct()
-            .flatMap(name ->
-                found
-                    .interfacesOf(name)
-                    .min(Comparator.comparingInt(end -> -sizes.getOrDefault(end.switchName(), 0)))
-                    .stream())
-            .toList();
-    Optional<String> given =
-        Stream.of(
-                named.stream(),
-                Stream.of(options.leader()),
-                options.hosts().stream()
-                    .flatMap(name -> counted.stream().filter(each -> each.name().equals(name)))
-                    .map(FoundHost::switchName))
-            .flatMap(each -> each)
-            .filter(found.switches()::contains)
-            .findFirst();
-    List<String> chosen =
-        given
-            .map(graph::joinedTo)
-            .orElseGet(() ->
-                found.switches().stream()
-                    .map(graph::joinedTo)
-                    .min(Comparator.comparingLong(each -> -hostsOn(counted, each)))
-                    .orElseThrow());
-    for (String each : named) {
-      if (!chosen.contains(each)) {
-        throw new TopologyException(
-            "no links between switches join %s and %s, and replicas cannot talk through a router; name only some of %s, and hosts beyond as --clients"
-                .formatted(named.getFirst(), each, String.join(", ", chosen)));
-      }
-    }
-    return chosen;
-  }
-
-  private static long hostsOn(List<FoundHost> hosts, Collection<String> switches) {
-    return hosts.stream()
-        .filter(each -> !each.routes() && switches.contains(each.switchName()))
-        .count();
-  }
-
-  /** Prefers the switches of what the options name, and then those with hosts. */
-  private List<String> chooseVoters() {
-    List<String> chosen =
-        Stream.of(
-                Stream.of(options.leader()),
-                named(options.hosts()).stream().map(FoundHost::switchName),
-                segment.stream().filter(each -> hostsOn(found.hosts(), List.of(each)) > 0),
-                segment.stream())
-            .flatMap(each -> each)
-            .filter(each -> segment.contains(each) && !options.namedSwitches().contains(each))
-            .distinct()
-            .limit(segment.size() <= SMALL_SWITCHES ? SMALL_SWITCHES : VOTERS)
-            .sorted(Mininet.BY_NAME)
-            .toList();
-    if (chosen.isEmpty()) {
-      throw new TopologyException("no switch is left to run a replica; name some with --switches");
-    }
-    return chosen;
-  }
-
-  // ---------------------------------------------------------------- hosts
-
-  private boolean isOnSegment(FoundHost host) {
-    return interfaces.isOnSegment(host);
-  }
-
-  private List<FoundHost> named(List<String> names) {
-    List<String> known = hosts.stream().map(FoundHost::name).toList();
-    for (String name : names) {
-      if (!known.contains(name)) {
-        throw new TopologyException(
-            "Mininet has no host %s with an IPv4 address, only [%s]"
-                .formatted(name, String.join(", ", known)));
-      }
-    }
-    return names.stream().map(name -> hosts.get(known.indexOf(name))).toList();
-  }
-
-  /** The hosts that are no routers, and have no role from the options. */
-  private List<FoundHost> free(Predicate<FoundHost> where) {
-    List<String> taken = concat(options.clients(), options.hosts());
-    return hosts.stream()
-        .filter(each -> !each.routes() && !taken.contains(each.name()) && where.test(each))
-        .toList();
-  }
-
-  private boolean isAtReplica(FoundHost host) {
-    return voters.contains(host.switchName()) || options.standby().contains(host.switchName());
-  }
-
-  /** The nearest host that can be spared; the last one of its kind has to run the service. */
-  private List<FoundHost> chooseClients() {
-    List<FoundHost> atIngress = free(each -> options.ingress().contains(each.switchName()));
-    if (!atIngress.isEmpty()) {
-      return atIngress;
-    }
-    List<FoundHost> nearestFirst =
-        Stream.of(free(this::isAtReplica), free(this::isOnSegment), free(_ -> true))
-            .flatMap(List::stream)
-            .distinct()
-            .toList();
-    boolean firstServes =
-        options.hosts().isEmpty()
-            && (free(this::isAtReplica).size() == 1 || free(this::isOnSegment).size() == 1);
-    int index = firstServes ? 1 : 0;
-    if (nearestFirst.size() <= index) {
-      throw new TopologyException(
-          "no host is left to be a client; the network needs two hosts with IPv4 addresses, one for --clients and one for --hosts");
-    }
-    return List.of(nearestFirst.get(index));
-  }
-
-  /** Those at the replicas; if these have none, one host each at a few other switches. */
-  private List<FoundHost> chooseServers(List<FoundHost> asking) {
-    List<FoundHost> left = free(each -> isOnSegment(each) && !asking.contains(each));
-    List<FoundHost> chosen =
-        firstOfEachSwitch(
-            left.stream().filter(this::isAtReplica).toList(),
-            options.switches().isEmpty() ? SERVERS_EACH_MAX : Integer.MAX_VALUE);
-    if (chosen.isEmpty()) {
-      chosen = firstOfEachSwitch(left, 1).stream().limit(LEARNERS_MAX).toList();
-    }
-    if (chosen.isEmpty()) {
-      throw new TopologyException("no host is left to run the service; name some with --hosts");
-    }
-    return chosen;
-  }
-
-  private static List<FoundHost> firstOfEachSwitch(List<FoundHost> hosts, int most) {
-    Map<String, Integer> counts = new LinkedHashMap<>();
-    List<FoundHost> first = new ArrayList<>();
-    for (FoundHost each : hosts) {
-      if (counts.merge(each.switchName(), 1, Integer::sum) <= most) {
-        first.add(each);
-      }
-    }
-    return first;
-  }
-
   private void refuseRemote(FoundHost server) {
-    if (!isOnSegment(server)) {
+    if (!interfaces.isOnSegment(server)) {
       throw new TopologyException(
           "%s cannot run the service, because no links between switches join it to %s; name it with --clients instead"
-              .formatted(server.name(), voters.getFirst()));
+              .formatted(server.name(), voters().getFirst()));
     }
   }
 
@@ -266,7 +77,7 @@ final class AttachRoles {
             .map(HostRoute::gateway)
             .orElse("");
     return found.hosts().stream()
-        .filter(each -> isOnSegment(each) && each.end().ipv4().equals(hop))
+        .filter(each -> interfaces.isOnSegment(each) && each.end().ipv4().equals(hop))
         .findFirst()
         .orElseThrow(() ->
             new TopologyException(
@@ -331,24 +142,23 @@ final class AttachRoles {
   }
 
   List<String> voters() {
-    return voters;
+    return choice.voters();
   }
 
   String leader() {
-    return options.leader().isEmpty() ? voters.getFirst() : options.leader();
+    return choice.leader();
   }
 
-  /** Only a replica delivers packets, so the switch of each service host needs one. */
   List<String> learners() {
-    return servers.stream()
-        .filter(each -> !isAtReplica(each))
-        .map(FoundHost::switchName)
-        .distinct()
-        .toList();
+    return choice.learners(servers);
   }
 
   List<String> members() {
-    return concat(concat(voters, options.standby()), learners());
+    return choice.members(servers);
+  }
+
+  TimedGroup group(Durability durability) {
+    return choice.group(servers, durability, options.electionNs());
   }
 
   /** The switches that must take part: the members, and those where requests enter. */
@@ -365,20 +175,11 @@ final class AttachRoles {
     return servers;
   }
 
-  /**
-   * A third host for a service that would otherwise stop with either of two. It goes to a voter
-   * without a server. Empty if the options name the hosts.
-   */
   Optional<ThirdCopy> thirdCopy() {
-    if (!options.hosts().isEmpty()
-        || servers.size() != TOLERANT_SERVERS - 1
-        || voters.size() < TOLERANT_SERVERS) {
-      return Optional.empty();
-    }
     Optional<String> address =
         freeAddresses().filter(each -> !each.equals(serviceAddress)).findFirst();
-    return voters.stream()
-        .filter(each -> servers.stream().noneMatch(server -> server.switchName().equals(each)))
+    return choice
+        .placesOfAThirdCopy(servers)
         .flatMap(each -> address.map(ip -> new ThirdCopy(each, ip)).stream())
         .filter(each -> each.name().length() <= AddedHosts.NAME_CHARS_MAX)
         .findFirst();

@@ -6,7 +6,6 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.FabricSetting;
 import io.quorate.fabric.packet.MacAddress;
-import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.ovs.mininet.Mininet.FoundHost;
 import io.quorate.ovs.mininet.Mininet.Port;
 import io.quorate.ovs.mininet.Mininet.Trunk;
@@ -16,7 +15,6 @@ import io.quorate.ovs.topology.TopologyException;
 import io.quorate.paxos.Durability;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,21 +27,11 @@ final class AttachedFabricFile {
 
   private static final int MTU_BYTES = 1_500;
   private static final int MTU_BYTES_MAX = 9_000;
-  private static final long MS = 1_000_000;
 
   /** Below this, a measured delay is that of the measuring, and the file's default stays. */
   private static final long DELAY_NS_MIN = 300_000;
 
   private static final long DELAY_STEP_NS = 100_000;
-
-  /** A busy machine holds a process up for tens of milliseconds, however short the links are. */
-  private static final long ELECTION_MS_MIN = 200;
-
-  /** Leaves room for queues, and for the longer paths around a failed link. */
-  private static final int ROUND_TRIPS_PER_ELECTION = 10;
-
-  private static final int HEARTBEATS_PER_ELECTION = 10;
-  private static final long RETRANSMIT_MS_MIN = 30;
 
   private final Mininet found;
   private final Shell shell;
@@ -89,10 +77,13 @@ final class AttachedFabricFile {
 
   /** The fabric of these switches, which include all that the roles need. */
   Fabric fabric(String name, List<String> switches, Durability durability) {
-    String network = network(name, switches);
-    Fabric untimed = options.variant().of(parse(network + group(durability, 0)), found);
-    long roundTripMs = new RoundTrips(untimed).ticks(untimed.group());
-    TextFile timed = new TextFile("network", network + group(durability, roundTripMs));
+    String network =
+        network(name, switches)
+            + "service: {ip: %s, port: %s, delivery: packets}\n"
+                .formatted(roles.serviceAddress(), options.servicePort());
+    String group =
+        roles.group(durability).text(each -> options.variant().of(parse(network + each), found));
+    TextFile timed = new TextFile("network", network + group);
     return options.variant().of(FabricSetting.read(timed, options.variant().settings()), found);
   }
 
@@ -108,39 +99,6 @@ final class AttachedFabricFile {
       throw new TopologyException(
           problem + "; change that in Mininet, or name other --switches, --clients or --hosts", e);
     }
-  }
-
-  private String group(Durability durability, long roundTripMs) {
-    long electionMs =
-        options.electionNs() > 0
-            ? options.electionNs() / MS
-            : Math.max(ELECTION_MS_MIN, ROUND_TRIPS_PER_ELECTION * roundTripMs);
-    return """
-    service: {ip: %s, port: %s, delivery: packets}
-    paxos:
-      members: %s
-      learners: %s
-      standby: %s
-      leader: %s
-      durability: %s
-      tick: 1ms
-      heartbeat: %s ticks
-      election: %s..%s ticks
-      retransmit: %s ticks
-    """
-        .formatted(
-            roles.serviceAddress(),
-            options.servicePort(),
-            roles.members(),
-            roles.learners(),
-            options.standby(),
-            roles.leader(),
-            durability.name().toLowerCase(Locale.ROOT),
-            electionMs / HEARTBEATS_PER_ELECTION,
-            electionMs,
-            2 * electionMs,
-            Math.max(RETRANSMIT_MS_MIN, 2 * roundTripMs))
-        .replaceAll("  \\w+: \\[]\n", "");
   }
 
   private String network(String name, List<String> switches) {

@@ -48,11 +48,11 @@ record Discovery(
     OvsCommands ovs = new OvsCommands(shell, options.ovsDirectory());
     Mininet found = new Mininet(ovs, shell, options.namedSwitches());
     Map<Trunk, Long> delaysNs = usable(LinkProbe.measure(found, ovs), found, options);
-    SwitchGraph graph = new SwitchGraph(List.copyOf(delaysNs.keySet()));
+    SwitchGraph graph = SwitchGraph.of(delaysNs.keySet());
     AttachRoles roles = new AttachRoles(found, graph, options);
     roles.needed().forEach(each -> refuseAttached(found, each));
     List<Trunk> trunks =
-        graph.trunks().stream()
+        delaysNs.keySet().stream()
             .filter(each -> roles.segment().containsAll(each.switches()))
             .toList();
     List<Port> ports =
@@ -107,7 +107,7 @@ record Discovery(
         trunks.stream()
             .filter(each -> found.end(each.a()).map(NetworkInterface::running).orElse(true))
             .toList();
-    List<String> reached = new SwitchGraph(up).joinedTo(roles.leader());
+    List<String> reached = SwitchGraph.of(up).joinedTo(roles.leader());
     for (String each : roles.needed()) {
       if (!reached.contains(each)) {
         throw new TopologyException(

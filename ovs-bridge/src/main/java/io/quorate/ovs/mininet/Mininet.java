@@ -74,10 +74,11 @@ public final class Mininet {
       NetworkInterface end,
       @Nullable Port port,
       boolean routes,
-      boolean hasOthers) {
+      boolean hasOthers)
+      implements RoleChoice.Placed {
 
-    /** Empty if it is on none. */
-    String switchName() {
+    @Override
+    public String switchName() {
       return port == null ? "" : port.switchName;
     }
 

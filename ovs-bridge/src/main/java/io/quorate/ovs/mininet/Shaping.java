@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param queueFrames the frames that may wait or be delayed
  * @param lossPercent as {@code tc} writes it; empty for none
  */
-record Shaping(
+public record Shaping(
     long delayNs,
     long jitterNs,
     long bitsPerSecond,
@@ -30,7 +30,7 @@ record Shaping(
     String lossPercent) {
 
   /** The limit of netem, and the length of a veth's queue. */
-  private static final int QUEUE_FRAMES_DEFAULT = 1_000;
+  public static final int QUEUE_FRAMES_DEFAULT = 1_000;
 
   private static final int QUEUE_FRAMES_MAX = 1_000_000;
 
@@ -70,7 +70,7 @@ record Shaping(
   }
 
   /** The link's keys in a fabric file, each after a comma. A longer measured delay counts. */
-  String keys(long measuredNs) {
+  public String keys(long measuredNs) {
     long steadyNs = Math.max(delayNs, measuredNs);
     StringBuilder keys = new StringBuilder();
     if (jitterNs > delayNs) {

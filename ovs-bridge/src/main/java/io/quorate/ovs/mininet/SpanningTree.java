@@ -71,7 +71,7 @@ final class SpanningTree {
    * it is not enough that no port changes: there must be a way around each blocked link.
    */
   boolean isSettled(Collection<Port> ports, List<Trunk> trunks) {
-    SwitchGraph open = new SwitchGraph(trunks.stream().filter(this::forwards).toList());
+    SwitchGraph open = SwitchGraph.of(trunks.stream().filter(this::forwards).toList());
     return ports.stream().noneMatch(port -> is(port, State.CHANGING))
         && trunks.stream()
             .filter(this::blocks)
