@@ -3,12 +3,14 @@ package io.quorate.cli;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.file.BadFile;
 import io.quorate.check.report.Page;
+import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.view.RunPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Parameters;
     name = "view",
     description = {
       "Writes view.html into the run directory and opens it in $BROWSER or the desktop's browser."
-          + " The page is one file that needs no server or network; see docs/test/view.md."
+          + " For a fabric file NAME.yaml, it draws the network into NAME.html. The page is one file that needs no server or network; see docs/test/view.md."
     },
     footer = {
       "  ./quorate view runs/wan-three-1",
@@ -34,7 +36,7 @@ final class ViewVerb implements Callable<Integer> {
 
   private final Console console;
 
-  @Parameters(index = "0", paramLabel = "RUN", description = "The run directory.")
+  @Parameters(index = "0", paramLabel = "RUN", description = "The run directory, or a fabric file.")
   private Path run = Path.of("");
 
   @Option(
@@ -58,13 +60,20 @@ final class ViewVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Path page = out == null ? run.resolve(RunPage.NAME) : out;
-    if (out != null) {
-      ResultFile.requireReplaceable("--out", out, "a page of Quorate", Page::isStart);
+    boolean isFabric = Files.isRegularFile(run) && !Files.exists(run.resolveSibling("summary.txt"));
+    Path beside = Path.of(run.toString().replaceFirst("\\.\\w+$", "") + ".html");
+    Path page = out != null ? out : isFabric ? beside : run.resolve(RunPage.NAME);
+    if (out != null || isFabric) {
+      ResultFile.requireReplaceable("--out", page, "a page of Quorate", Page::isStart);
     }
     try {
-      SavedRun saved = ExplainedRuns.open(run);
-      RunPage.write(saved, Cause.of(saved), page, fromNs, RunPage.EVENTS_MAX);
+      if (isFabric) {
+        RunPage.write(
+            FabricFile.parse(new ProjectFiles(null).foundFabric(run.toString()).text()), page);
+      } else {
+        SavedRun saved = ExplainedRuns.open(run);
+        RunPage.write(saved, Cause.of(saved), page, fromNs, RunPage.EVENTS_MAX);
+      }
     } catch (UncheckedIOException e) {
       throw BadFile.whole(
           page.toString(),

@@ -6,6 +6,7 @@ import io.quorate.check.report.Page;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Position;
 import io.quorate.fabric.Tenant;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.ClientNames;
@@ -43,14 +44,26 @@ public final class RunPage {
       int causeHistory) {}
 
   /** The kind is {@code client}, {@code switch} or {@code host}. */
-  private record Node(String name, String kind) {}
+  private record Node(String name, String kind, @Nullable Position position) {}
 
   /** The number is the member's node id in messages and ballots. */
   private record Member(String node, int group, int number) {}
 
   private record Link(String name, String a, String b, boolean backup, long latencyNs) {}
 
+  /** What {@code network.js} reads. */
+  private record Network(
+      List<Node> nodes, List<Link> links, List<Member> members, List<String> leaders) {}
+
   private RunPage() {}
+
+  /** Writes the page of a fabric that has not run: only its network. */
+  public static void write(Fabric fabric, Path file) {
+    Page page = new Page(fabric.name());
+    List<String> leaders = fabric.services().stream().map(each -> each.group().leader()).toList();
+    page.json("network", new Network(nodes(fabric), links(fabric), members(fabric), leaders));
+    page.write(file, RunPage.class, "view/network.js");
+  }
 
   /**
    * Writes the page, replacing the file atomically. It keeps at most {@code eventsMax} consecutive
@@ -104,12 +117,12 @@ public final class RunPage {
     List<Node> hosts = new ArrayList<>();
     for (Host host : fabric.hosts()) {
       if (fabric.hasPaxos() && host.role() == Host.Role.CLIENT) {
-        nodes.add(new Node(host.name(), "client"));
+        nodes.add(new Node(host.name(), "client", null));
       } else {
-        hosts.add(new Node(host.name(), "host"));
+        hosts.add(new Node(host.name(), "host", null));
       }
     }
-    fabric.switches().forEach(each -> nodes.add(new Node(each.name(), "switch")));
+    fabric.switches().forEach(each -> nodes.add(new Node(each.name(), "switch", each.position())));
     nodes.addAll(hosts);
     return nodes;
   }

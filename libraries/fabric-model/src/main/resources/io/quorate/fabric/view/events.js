@@ -3,7 +3,7 @@
 import { json, numbers, sums, times } from 'report/packed.js';
 import { cached, filterKey, focused, state } from 'report/state.js';
 
-/** @typedef {{name: string, kind: string}} NodeOfRun */
+/** @typedef {{name: string, kind: string, position?: {latitude: number, longitude: number} | null}} NodeOfRun */
 /** @typedef {{name: string, a: string, b: string, backup: boolean, latencyNs: number}} Link */
 
 /**

@@ -6,6 +6,8 @@ const STEPS = 300;
 /** A small graph is laid out from this many starts, until no links cross. */
 const STARTS = 6;
 const SMALL = 40;
+/** Half the width of a map, in the units of the springs. */
+const MAP = 450;
 
 /** Turns the bodies so that their longest extent is horizontal, with the clients on the left. @param {Body[]} bodies */
 function level(bodies) {
@@ -23,6 +25,19 @@ function crossings(springs) {
   return d3.cross(springs, springs).filter(([one, other]) => straddles(one, other) && straddles(other, one)).length;
 }
 
+/** Pins the switches that have a position, on a map that is cut in its widest gap of longitude. @param {Body[]} bodies */
+function pin(bodies) {
+  const placed = bodies.flatMap((body) => (body.position ? [{ body, ...body.position }] : []));
+  const west = d3.least(placed, (one) => d3.max(placed, ({ longitude }) => (longitude - one.longitude + 360) % 360))?.longitude ?? 0;
+  const points = placed.map(({ body, latitude, longitude }) => ({ body, x: (longitude - west + 360) % 360, y: -latitude }));
+  const [x, y] = /** @type {const} */ (['x', 'y']).map((key) => {
+    const [least = 0, most = 0] = d3.extent(points, (point) => point[key]);
+    return d3.scaleLinear([least, most], key === 'x' ? [-MAP, MAP] : [-MAP / 2, MAP / 2]);
+  });
+  for (const point of points) Object.assign(point.body, { fx: x(point.x), fy: y(point.y) });
+  return points.length > 0;
+}
+
 /** The start depends on the order of the nodes. @param {import('view/events.js').NodeOfRun[]} nodes @param {import('view/events.js').Link[]} links */
 function relax(nodes, links) {
   const bodies = /** @type {Body[]} */ (nodes.map((node) => ({ ...node })));
@@ -31,15 +46,13 @@ function relax(nodes, links) {
     const [source, target] = [byName.get(a), byName.get(b)];
     return source && target ? [{ source, target, length: source.kind === 'switch' && target.kind === 'switch' ? 80 : 34 }] : [];
   });
-  d3.forceSimulation(bodies)
+  const isMap = pin(bodies);
+  const forces = d3.forceSimulation(bodies)
     .force('links', d3.forceLink(springs).distance(({ length }) => length).strength(0.9))
-    .force('apart', d3.forceManyBody().strength(-170))
-    .force('x', d3.forceX().strength(0.04))
-    .force('y', d3.forceY().strength(0.04))
-    .force('centre', d3.forceCenter())
-    .stop()
-    .tick(STEPS);
-  return { bodies, crossed: nodes.length > SMALL ? 0 : crossings(springs) };
+    .force('apart', d3.forceManyBody().strength(-170).distanceMax(isMap ? 60 : Infinity));
+  if (!isMap) forces.force('x', d3.forceX().strength(0.04)).force('y', d3.forceY().strength(0.04)).force('centre', d3.forceCenter());
+  forces.stop().tick(STEPS);
+  return { bodies, isMap, crossed: isMap || nodes.length > SMALL ? 0 : crossings(springs) };
 }
 
 /** @param {import('view/events.js').NodeOfRun[]} nodes @param {import('view/events.js').Link[]} links */
@@ -51,7 +64,7 @@ export function layOut(nodes, links) {
     if (next.crossed < best.crossed) best = next;
   }
   const { bodies } = best;
-  level(bodies);
+  if (!best.isMap) level(bodies);
   const [x, y] = /** @type {const} */ (['x', 'y']).map((key) => {
     const [least = 0, most = 0] = d3.extent(bodies, (body) => body[key]);
     const padding = Math.max(0, 60 - (most - least)) / 2;

@@ -8,6 +8,7 @@ import { cached, onPaint, state } from 'report/state.js';
 import { Surface, between } from 'report/surface.js';
 import { colourOf, during, eventsLike, lastUntil, links, nodes, run, sent, shapeOf, shown, time } from 'view/events.js';
 import { layOut, route } from 'view/layout.js';
+import { drawHost, drawSwitch } from 'view/nodes.js';
 import { conditionOf, conditionOfLink, leads, memberAt, members, partitionsAt } from 'view/spans.js';
 
 /** @typedef {{surface: Surface, at: (node: string) => import('report/surface.js').Point}} Frame */
@@ -31,23 +32,11 @@ function drawLinks({ surface, at }) {
 }
 
 /** @param {Frame} frame @param {import('view/events.js').NodeOfRun} node */
-function drawNode({ surface, at }, { name, kind }) {
-  const { x, y } = at(name);
-  if (kind !== 'switch') {
-    surface.symbol({ x, y }, d3.symbolCircle, 'faint', 50, kind === 'client');
-    surface.label(name, [{ x, y: y + 12 }, { x, y: y - 12 }, { x: x + 17, y }, { x: x - 17, y }], { colour: 'faint', width: 60 });
-    surface.target({ x, y }, { x, y }, '', `${kind} ${name}`);
-    return;
-  }
-  const condition = conditionOf(name, state.cursor);
+function drawNode({ surface, at }, node) {
+  const { name, kind } = node;
   const leader = members.some((member) => member.node === name && leads(memberAt(member, state.cursor)));
-  const text = `${leader ? '★ ' : ''}${name}${condition && ` ${condition}`}`;
-  const width = Math.min(100, surface.measure(text, true)) + 14;
-  const style = condition ? { fill: 'fault-soft', edge: 'fault', dashed: true } : leader ? { fill: 'accent', edge: 'accent' } : { fill: 'band', edge: 'faint' };
-  const left = Math.max(2, Math.min(x - width / 2, surface.width - width - 2));
-  surface.box(left, y - 10, width, 20, style);
-  surface.reserve(left, y - 10, width, 20);
-  surface.text(text, left + 7, y + 0.5, { colour: leader ? 'paper' : 'ink', bold: true, width: 101 });
+  if (kind === 'switch') drawSwitch(surface, at(name), name, leader, conditionOf(name, state.cursor));
+  else drawHost(surface, at(name), node);
 }
 
 /** Frames keep to the right of their link. A lost one shows for a moment, near its sender. @param {Frame} frame */
