@@ -55,6 +55,7 @@
       Clojure              by which checkers speaks to Knossos; optional, so nobody gets it from us. Knossos itself
                            comes by -Pknossos, or by the launcher (tools/knossos): Maven Central does not carry it.
       picocli              the command line.
+      JGraphT              reads GraphML for the command. No library of ours depends on it.
       Lets-Plot            draws the command's plots as SVG. JFreeChart and XChart need installed fonts; it needs none.
                            It brings Kotlin's standard library and kotlin-logging. No library of ours depends on it.
       JUnit Jupiter, AssertJ   tests. JUnit's launcher and its reports, for the workers of ./test.
@@ -106,6 +107,7 @@
     <agrona.version>2.7.2</agrona.version>
     <jackson.version>3.3.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
+    <jgrapht.version>1.5.3</jgrapht.version>
     <lets-plot.version>4.1.0</lets-plot.version>
     <kotlin.version>2.4.21</kotlin.version>
     <kotlin-logging.version>3.0.5</kotlin-logging.version>
@@ -229,6 +231,30 @@
         <groupId>org.clojure</groupId>
         <artifactId>clojure</artifactId>
         <version>${clojure.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jgrapht</groupId>
+        <artifactId>jgrapht-io</artifactId>
+        <version>${jgrapht.version}</version>
+        <!-- Only other formats and algorithms need these. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.antlr</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.apfloat</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.jheaps</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

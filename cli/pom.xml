@@ -38,6 +38,10 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.jgrapht</groupId>
+      <artifactId>jgrapht-io</artifactId>
+    </dependency>
     <!-- For base.json. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -157,6 +161,9 @@
   <build>
     <!-- The shipped fabrics, pipelines and fault schedules, so that the jar alone can run them. -->
     <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
       <resource>
         <directory>${project.basedir}/../fabrics</directory>
         <targetPath>fabrics</targetPath>

@@ -53,6 +53,7 @@ nav:
       - run/rare-limits.md
   - Files:
       - files/fabric-file.md
+      - files/import.md
       - files/fault-file.md
       - files/workload.md
       - files/flows.md

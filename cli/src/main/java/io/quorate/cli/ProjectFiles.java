@@ -6,6 +6,7 @@ import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.file.BadFile;
 import io.quorate.base.file.Nearest;
 import io.quorate.base.file.TextFile;
+import io.quorate.cli.topology.TopologyFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
@@ -42,12 +44,31 @@ final class ProjectFiles {
   record Found(TextFile text, @Nullable Path place) {}
 
   Found foundFabric(String name) {
-    return read(name, "fabrics/");
+    return notOfAnotherTool(name, "fabrics/");
+  }
+
+  private Found notOfAnotherTool(String name, String... folders) {
+    if (TopologyFormat.isTopo(name) && !Files.exists(path(name))) {
+      throw toImport(name, "a topology of Mininet", "--topo " + name);
+    }
+    Found found = read(name, folders);
+    Optional<TopologyFormat> format = TopologyFormat.of(found.text());
+    if (format.isPresent()) {
+      throw toImport(name, format.get().toString(), ShellText.word(name));
+    }
+    return found;
+  }
+
+  private static BadFile toImport(String name, String what, String arguments) {
+    return BadFile.whole(
+        name,
+        "is " + what + ", and no fabric file",
+        "make one with `quorate import " + arguments + "`");
   }
 
   /** Finds a pipeline file or a fabric file. */
   Found pipeline(String name) {
-    return read(name, "pipelines/", "fabrics/");
+    return notOfAnotherTool(name, "pipelines/", "fabrics/");
   }
 
   TextFile faults(String name) {

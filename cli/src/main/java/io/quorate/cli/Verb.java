@@ -27,6 +27,7 @@ enum Verb {
   VIEW(Job.RUNS, "Open a run as a page in the browser: overview, topology, messages, history."),
   TRACE(Job.RUNS, "Draw the timeline of a run: a line for each event, a column for each node."),
   COMPARE(Job.RUNS, "Compare the flow counters and slot values of two runs of one scenario."),
+  IMPORT(Job.NETWORKS, "Write a fabric file for a topology of Mininet, GraphML or a P4 tutorial."),
   FLOWS(Job.NETWORKS, "Print the flow entries and groups that a fabric's switches have at boot."),
   PIPELINE(
       Job.NETWORKS, "List or draw the apps of a switch's pipeline and the gotos between them."),
@@ -98,6 +99,7 @@ enum Verb {
           case EXPLAIN -> new CommandLine(new ExplainVerb(console));
           case VIEW -> new CommandLine(new ViewVerb(console));
           case CHECK -> new CommandLine(CheckVerb.command(console));
+          case IMPORT -> new CommandLine(new ImportVerb(console));
           case FLOWS -> new CommandLine(new FlowsVerb(console));
           case PIPELINE -> new CommandLine(new PipelineVerb(console));
           case PING -> new CommandLine(new PingVerb(console));
