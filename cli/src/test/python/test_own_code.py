@@ -26,6 +26,12 @@ class OwnCode(unittest.TestCase):
         self.assertEqual(run.returncode, 0, run.stdout + run.stderr)
         print(run.stdout)
 
+        curve = f"--curve=mine=--protocol {CLASSES}:thesis.Order"
+        roles = ["--", "--switches=s2,s3,s4", "--clients=h1"]
+        sweep = command("sweep", "--mininet", curve, "--vary=clients=1", "--seeds=1", "--duration=1s", *roles)
+        self.assertEqual(sweep.returncode, 0, sweep.stdout + sweep.stderr)
+        self.assertIn("predicted p50", sweep.stdout)
+
 
 if __name__ == "__main__":
     unittest.main()

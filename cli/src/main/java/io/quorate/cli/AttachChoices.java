@@ -51,7 +51,7 @@ final class AttachChoices {
                     .map(each -> routed.contains(each) ? each + " behind a router" : each)),
             listed("service hosts: %s (--hosts), at " + address(), hosts(Host.Role.SERVICE)),
             limitOfHosts(fabric),
-            timeouts())
+            fabric.ownProtocol() == null ? timeouts() : "")
         .filter(each -> !each.isEmpty())
         .map(each -> each + System.lineSeparator())
         .collect(Collectors.joining());

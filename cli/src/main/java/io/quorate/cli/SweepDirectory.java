@@ -25,7 +25,7 @@ final class SweepDirectory implements AutoCloseable {
 
   /** What stays of a live run that has passed. Its recordings would soon fill the disk. */
   private static final String KEPT =
-      "(fabric|faults)\\.yaml|summary\\.txt|live\\.json|requests\\.csv";
+      "classes|(fabric|faults)\\.yaml|summary\\.txt|live\\.json|requests\\.csv";
 
   private final Path place;
   private final SweepPlan plan;

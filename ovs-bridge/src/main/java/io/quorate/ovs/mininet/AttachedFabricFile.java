@@ -83,8 +83,15 @@ final class AttachedFabricFile {
                 .formatted(roles.serviceAddress(), options.servicePort());
     String group =
         roles.group(durability).text(each -> options.variant().of(parse(network + each), found));
+    if (options.variant().settings().stream().anyMatch(AttachedFabricFile::namesAProtocol)) {
+      group = group.replaceAll("(?m)^  (heartbeat|retransmit): .*\n", ""); // Only Paxos reads them.
+    }
     TextFile timed = new TextFile("network", network + group);
     return options.variant().of(FabricSetting.read(timed, options.variant().settings()), found);
+  }
+
+  private static boolean namesAProtocol(FabricSetting setting) {
+    return setting.key().equals("paxos.protocol") && !setting.value().equals("paxos");
   }
 
   private static Fabric parse(String text) {
