@@ -7,6 +7,7 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
@@ -184,7 +185,7 @@ final class RefusingHost {
   }
 
   private void add(Host client, int process, long atNs, String text) {
-    String name = client.name() + "." + (serviceIndex * PROCESSES + process);
+    String name = ClientProcesses.processName(client.name(), serviceIndex * PROCESSES + process);
     requests.add(new ListedRequest(name, atNs, text));
   }
 

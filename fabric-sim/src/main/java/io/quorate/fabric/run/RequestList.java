@@ -7,6 +7,7 @@ import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.RealServer;
+import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.client.KeyValueRequests;
 import io.quorate.fabric.script.ScriptLine;
 import java.util.ArrayList;
@@ -67,7 +68,8 @@ public final class RequestList {
     return scenario.fabric().hosts().stream()
         .filter(host -> host.role() == Host.Role.CLIENT)
         .flatMap(host ->
-            IntStream.range(0, many).mapToObj(i -> host.name() + "." + (serviceIndex * many + i)))
+            IntStream.range(0, many)
+                .mapToObj(i -> ClientProcesses.processName(host.name(), serviceIndex * many + i)))
         .toList();
   }
 

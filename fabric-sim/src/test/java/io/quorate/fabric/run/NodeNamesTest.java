@@ -94,6 +94,15 @@ final class NodeNamesTest {
   }
 
   @Test
+  void theRequestsOfAClientWithAnUmlautAreServed() {
+    Story story = scenario(row("a", "b", "c", "Zürich", "h")).lasting("0.1s");
+    RunResult run = story.isFine();
+
+    assertThat(run.count(Figure.ANSWERED)).isPositive();
+    assertThat(run.measurement(story.scenario()).refused()).isZero();
+  }
+
+  @Test
   void aBareNumberInAFlowIsAPortNumber() {
     Fabric fabric = row("1", "2", "3", "c", "h");
     Names names = new FlowBook(fabric).names(fabric.switches().getFirst());

@@ -32,9 +32,15 @@ public final class NodeNames {
    * and else its first letters and a checksum.
    */
   public static String word(String name) {
-    if (name.length() <= WORD_CHARS_MAX && WORD.matcher(name).matches()) {
-      return name;
-    }
+    return name.length() <= WORD_CHARS_MAX && WORD.matcher(name).matches() ? name : summed(name);
+  }
+
+  /** What stands for a host's name in requests, which the built-in services take only in ASCII. */
+  public static String ascii(String host) {
+    return host.chars().allMatch(each -> each < 0x80) ? host : summed(host);
+  }
+
+  private static String summed(String name) {
     CRC32C crc = new CRC32C();
     crc.update(name.getBytes(UTF_8));
     String stem = name.replaceAll("\\W", "_");

@@ -9,6 +9,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.trace.TimelineWriter;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Detail;
@@ -107,7 +108,7 @@ final class LiveTimeline implements TraceLog, AutoCloseable {
         host = hosts.get(process / each);
         process = serviceIndex * each + process % each;
       }
-      String text = host + "." + process + " " + number + " " + words(event);
+      String text = ClientProcesses.processName(host, process) + " " + number + " " + words(event);
       ofHistories.add(
           TraceEvent.at(event.timeNs(), host, invokes ? Kind.REQUEST : Kind.REPLY, text));
     }

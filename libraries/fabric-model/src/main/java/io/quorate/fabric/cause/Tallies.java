@@ -2,6 +2,7 @@ package io.quorate.fabric.cause;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.NodeNames;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.trace.TraceEvent.Kind;
@@ -82,7 +83,7 @@ final class Tallies {
   private String edgeOf(String request) {
     return (fabric == null ? List.<Host>of() : fabric.hosts())
         .stream()
-            .filter(host -> request.startsWith(host.name() + "."))
+            .filter(host -> request.startsWith(NodeNames.ascii(host.name()) + "."))
             .map(Host::attachedTo)
             .findFirst()
             .orElse("");

@@ -3,6 +3,7 @@ package io.quorate.fabric.client;
 import io.quorate.base.random.SeededRandom;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.NodeNames;
 import io.quorate.fabric.Reads;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
@@ -130,7 +131,7 @@ public final class ClientProcesses {
   }
 
   public static String processName(String host, int number) {
-    return host + "." + number;
+    return NodeNames.ascii(host) + "." + number;
   }
 
   /**
