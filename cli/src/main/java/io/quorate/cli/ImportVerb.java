@@ -21,9 +21,9 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -157,17 +157,22 @@ final class ImportVerb implements Callable<Integer> {
   }
 
   private void describe(Fabric fabric, String path) {
-    String members =
-        fabric.group().members().stream().map(NodeNames::yaml).collect(Collectors.joining(","));
+    List<String> voters =
+        fabric.group().names(fabric.group().initial().acceptors()).stream()
+            .map(NodeNames::yaml)
+            .toList();
     print("wrote", path);
     print("switches", String.valueOf(fabric.switches().size()));
-    print("members", String.join(", ", fabric.group().members()));
+    print("members", String.join(", ", voters));
     print("see it", console.command() + " view " + path);
     print("run it", console.command() + " run " + path);
     print(
         "each leader",
         "%s sweep %s --baseline switches --vary %s"
-            .formatted(console.command(), path, ShellText.word("paxos.leader=" + members)));
+            .formatted(
+                console.command(),
+                path,
+                ShellText.word("paxos.leader=" + String.join(",", voters))));
   }
 
   private void print(String label, String text) {

@@ -63,7 +63,7 @@ final class ImportVerbTest {
 
   /**
    * From Frankfurt, the client's city, the way is 3,189 µs to London, 2,389 to Paris, 1,524 to
-   * Zürich and 7,652 to Madrid. London to Paris is 1,718 µs, for 344 km. A request waits until
+   * Zürich and 7,652 to Madrid. London to Paris is 1,717 µs, for 343 km. A request waits until
    * three members have each had three votes, and their replies have come.
    */
   @Tag("slow")
@@ -71,7 +71,7 @@ final class ImportVerbTest {
   @CsvSource({"Frankfurt am Main, 7.295", "London, 11.156", "Zürich, 9.426"})
   void theLatencyForALeaderIsThatOfTheMap(String leader, double linksMs) throws IOException {
     assertThat(link(imported(EUROPE, "--switches=all"), "London-Paris").latency().minNs())
-        .isEqualTo(1_718_000);
+        .isEqualTo(1_717_000);
 
     Invocation run =
         Invocation.of(
@@ -112,6 +112,16 @@ final class ImportVerbTest {
         .content()
         .contains(
             "200,000 km/s", "amid its neighbours", "to itself", "left out: [island]", "Parallel");
+  }
+
+  @Test
+  void aKeyNeedsNoName() throws IOException {
+    String key = "<key id=\"look\" for=\"node\" yfiles.type=\"nodegraphics\"/><graph ";
+
+    assertThat(
+            imported(file("y.graphml", Files.readString(EUROPE).replace("<graph ", key)))
+                .switches())
+        .hasSize(5);
   }
 
   @Test
@@ -170,7 +180,9 @@ final class ImportVerbTest {
     assumeTrue(Programs.find("mn").isPresent(), "needs Mininet");
 
     assertThat(call(file("bad.py", "\n\nnothing()\n")).err()).contains("bad.py:3:", "NameError");
-    assertThat(call("--topo=ring,3").err()).contains("no topology ring, only minimal, linear");
+    assertThat(call("--topo=ring,3").err())
+        .contains("no topology ring; write one of minimal, linear");
+    assertThat(call("--topo=linear,3", "--link=tc,dealy=5ms").err()).contains("parameter dealy");
   }
 
   @ParameterizedTest

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jgrapht.nio.Attribute;
 import org.jgrapht.nio.ImportException;
 import org.jgrapht.nio.graphml.SimpleGraphMLEventDrivenImporter;
@@ -85,8 +86,12 @@ public final class GraphMl {
         (of, value) -> put(attributesOf(of.getFirst()), of.getSecond(), value));
     importer.addEdgeAttributeConsumer(
         (of, value) -> put(links.getLast().attributes(), of.getSecond(), value));
-    // Some files of the Zoo have this word, which GraphML lacks.
-    String text = file.text().strip().replace("attr.type=\"integer\"", "attr.type=\"int\"");
+    // The importer refuses the type that some files of the Zoo have, and yEd's keys without a name.
+    String text =
+        file.text()
+            .strip()
+            .replace("attr.type=\"integer\"", "attr.type=\"int\"")
+            .replaceAll("<key (?![^<>]*attr\\.name)", "<key attr.name=\"\" ");
     try {
       importer.importInput(new StringReader(text));
     } catch (ImportException e) {
@@ -127,6 +132,9 @@ public final class GraphMl {
                     id -> attributesOf(id).getOrDefault("label", id).replaceAll("\\s+", " ")));
     byLabel.forEach((label, ids) ->
         ids.forEach(id -> names.put(id, ids.size() == 1 ? label : label + " (" + id + ")")));
+    if (nodes.values().stream().anyMatch(each -> !each.containsKey("label"))) {
+      notes.add("A node without the attribute label has its id as its name.");
+    }
     if (byLabel.size() < nodes.size()) {
       notes.add("Where nodes share a label, each has its id in parentheses.");
     }
@@ -156,6 +164,10 @@ public final class GraphMl {
   }
 
   private void noteBandwidths() {
+    Stream.of("delay", "latency", "bandwidth", "bw", "capacity", "loss")
+        .filter(name -> links.stream().anyMatch(each -> each.attributes.containsKey(name)))
+        .forEach(name ->
+            notes.add("The edges' attribute " + name + " has no known unit, and is not used."));
     notes.add("A bandwidth is the source's LinkSpeedRaw. A link without one has 10Gbit/s.");
     if (links.stream()
         .mapToDouble(each -> number(each.attributes, "linkspeedraw"))
@@ -219,7 +231,8 @@ public final class GraphMl {
     } else {
       throw BadFile.whole(
           file.name(),
-          "neither %s nor a node that it reaches has coordinates".formatted(nameOf(link.a)),
+          "neither %s nor a node that it reaches has a Latitude and a Longitude"
+              .formatted(nameOf(link.a)),
           "give such links a delay, like --link-delay 1ms");
     }
     long bitsPerSecond = Math.round(number(link.attributes, "linkspeedraw"));

@@ -125,7 +125,11 @@ public final class ImportedFabric {
 
   private void requireSwitch(String name) {
     if (!nodes.containsKey(name) || node(name).kind() != Kind.SWITCH) {
-      throw bad("has no switch " + Entry.quoted(name), Nearest.advice(name, switches(), "it has"));
+      List<String> known = switches().stream().map(each -> yaml(each)).toList();
+      throw bad(
+          "has no switch " + Entry.quoted(name),
+          "put a name with a comma in double quotes, or else: "
+              + Nearest.advice(name, known, "it has"));
     }
   }
 
@@ -184,14 +188,17 @@ public final class ImportedFabric {
     near.forEach(each -> first.putIfAbsent(each.name(), each));
     note(
         "These hosts keep only their first link: ",
-        near.stream()
-            .filter(each -> !each.equals(first.get(each.name())))
+        ends.stream()
+            .filter(each -> !each.routes() && !each.equals(first.getOrDefault(each.name(), each)))
             .map(End::name)
             .distinct());
     note(
+        "These are routers, and are left out, since members cannot talk through one: ",
+        nodes.values().stream().filter(each -> each.kind() == Kind.ROUTER).map(Node::name));
+    note(
         "These hosts are on none of the switches, and are left out: ",
         nodes.values().stream()
-            .filter(each -> each.kind() != Kind.SWITCH && !first.containsKey(each.name()))
+            .filter(each -> each.kind() == Kind.HOST && !first.containsKey(each.name()))
             .map(Node::name));
     return List.copyOf(first.values());
   }

@@ -91,9 +91,9 @@ public record MininetTopo(String script, String topo, String link) {
             .map(each -> Integer.parseInt(each.substring(frame.length()).replaceFirst(",.*", "")))
             .reduce(0, (_, last) -> last);
     String error = printed.strip().lines().reduce("it has ended early", (_, last) -> last);
-    String remedy = "correct that, or name a topology with --topo";
+    String[] parts = (error + "; check --topo").split("; ", 3);
     return line == 0
-        ? BadFile.whole(source(), error, remedy)
-        : BadFile.at(script, line, 1, error, "correct the script");
+        ? BadFile.whole(source(), parts[0], parts[1])
+        : BadFile.at(script, line, 1, error, "correct the script, or the arguments of --topo");
   }
 }

@@ -26,12 +26,11 @@ record TcLink(String where, Map<?, ?> given) {
     long bitsPerSecond = number("bw").movePointRight(6).longValue();
     int frames = number("max_queue_size").intValue();
     BigDecimal loss = number("loss");
-    boolean hasQueue = delayNs > 0 || frames > 0 || loss.signum() > 0;
     return new Shaping(
             delayNs,
             timeNs("jitter"),
             bitsPerSecond,
-            bitsPerSecond > 0 ? BURST_BYTES : hasQueue ? 1 : 0,
+            bitsPerSecond > 0 || frames > 0 ? BURST_BYTES : 0,
             frames > 0 ? frames : Shaping.QUEUE_FRAMES_DEFAULT,
             loss.signum() > 0 ? loss.toPlainString() : "")
         .keys(0);

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+import inspect
 import json
 import os
 import runpy
 import sys
 from typing import Any, NoReturn
 
+import mininet.link
 import mininet.net
 import mininet.util
 from mininet.topo import Topo
 
 KEYS = ("delay", "jitter", "bw", "loss", "max_queue_size")
+NO_TOPO = "it defines no Topo; move its addSwitch, addHost and addLink calls into the build() of one"
 
 
 class Started(BaseException):
@@ -33,7 +36,7 @@ def build(mn: str, script: str, spec: str) -> Topo:
             defined = runpy.run_path(script, run_name="custom")
         except Started as started:
             if started.args[0] is None:
-                sys.exit("it builds its network without a Topo")
+                sys.exit(NO_TOPO)
             return started.args[0]
         offered = defined.get("topos") or {
             name: each
@@ -41,11 +44,11 @@ def build(mn: str, script: str, spec: str) -> Topo:
             if isinstance(each, type) and issubclass(each, Topo) and each.__module__ == "custom"
         }
         if not spec and len(offered) != 1:
-            sys.exit(f"it has the topologies {', '.join(offered)}" if offered else "it defines no Topo")
+            sys.exit(f"it has the topologies {', '.join(offered)}; choose one with --topo" if offered else NO_TOPO)
     known = {**runpy.run_path(mn)["TOPOS"], **offered}
     spec = spec or next(iter(offered))
     if spec.split(",")[0] not in known:
-        sys.exit(f"there is no topology {spec.split(',')[0]}, only {', '.join(known)}")
+        sys.exit(f"there is no topology {spec.split(',')[0]}; write one of {', '.join(known)}")
     return mininet.util.buildTopo(known, spec)
 
 
@@ -68,6 +71,8 @@ def main(mn: str, script: str, spec: str, usual: str) -> None:
     mininet.net.Mininet.__init__ = refuse_start
     topo = build(mn, script, spec)
     given = mininet.util.splitArgs(usual)[2]
+    for key in given.keys() - inspect.signature(mininet.link.TCIntf.config).parameters.keys():
+        sys.exit(f"--link has the unknown parameter {key}; write {', '.join(KEYS)}")
     nodes = {name: kind(topo, name) for name in topo.nodes()}
     links = [link(a, b, info, given) for a, b, info in topo.links(sort=True, withInfo=True)]
     with result:

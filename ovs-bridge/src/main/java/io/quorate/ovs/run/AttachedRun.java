@@ -254,7 +254,7 @@ public final class AttachedRun {
     GroupProgress progress = faults.progress();
     progress.failure().ifPresent(problems::add);
     long slot = progress.nextSlots().values().stream().findFirst().orElse(0L);
-    String obstacle = problems.isEmpty() ? outside.obstacle() : "your code has thrown";
+    String obstacle = problems.isEmpty() ? outside.obstacle() : "your code has failed";
     if (!Wait.atMost(
         obstacle.isEmpty() ? CATCH_UP_TIMEOUT : OBSTRUCTED_TIMEOUT,
         "the members to catch up",

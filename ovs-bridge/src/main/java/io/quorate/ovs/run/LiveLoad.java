@@ -209,7 +209,7 @@ public final class LiveLoad {
   /** Besides what the caller knows of, an unreplicated service does not survive a restart. */
   private String obstacle() {
     if (progress.failure().isPresent()) {
-      return "your code has thrown";
+      return "your code has failed";
     }
     Fabric fabric = scenario.fabric();
     boolean isLost =
