@@ -144,7 +144,7 @@ public final class ImportedFabric {
             .collect(Collectors.groupingBy(each -> each, Collectors.counting()));
     List<String> hubsFirst =
         segment.stream()
-            .sorted(Comparator.comparing(each -> -links.getOrDefault(each, 0L)))
+            .sorted(Comparator.comparingLong(each -> -links.getOrDefault(each, 0L)))
             .toList();
     List<String> voters = new RoleChoice<>(hubsFirst, named, named, options).voters();
     List<String> asking =
