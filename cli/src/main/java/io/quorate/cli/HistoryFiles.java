@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.file.BadFile;
+import io.quorate.fabric.ClassCopies;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -46,6 +47,9 @@ final class HistoryFiles {
 
   private static final Set<String> JEPSEN_MARKS =
       Set.of(JEPSEN_LOG, "results.edn", "test.fressian", "test.jepsen");
+
+  /** Jepsen's folder repeats the history by key, and a run's classes may have any resources. */
+  private static final Set<String> WITHOUT_RUNS = Set.of("independent", ClassCopies.FOLDER);
 
   private record Directory(Path path, boolean belowRun) {}
 
@@ -134,7 +138,7 @@ final class HistoryFiles {
     return found;
   }
 
-  /** Inside a run, only further runs count. Jepsen's independent/ repeats the history by key. */
+  /** Inside a run, only further runs count. */
   private void collect(Path directory, boolean belowRun) throws IOException {
     if (!visited.add(directory.toRealPath())) {
       return;
@@ -148,7 +152,7 @@ final class HistoryFiles {
         if (!inRun && isHistory(each, content) && Files.isRegularFile(each)) {
           found.add(each);
         }
-      } else if (!inRun || (Files.isReadable(each) && !name(each).equals("independent"))) {
+      } else if (!inRun || (Files.isReadable(each) && !WITHOUT_RUNS.contains(name(each)))) {
         if (Files.isSymbolicLink(each)) {
           links.add(new Directory(each, inRun));
         } else {
