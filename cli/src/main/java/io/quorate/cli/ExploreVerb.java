@@ -5,7 +5,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.UserClass;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
-import io.quorate.fabric.server.UserClasses;
+import io.quorate.fabric.switchprogram.UserLoader;
 import io.quorate.sim.explore.Explored;
 import io.quorate.sim.explore.Explorer;
 import java.nio.file.Path;
@@ -114,7 +114,7 @@ final class ExploreVerb implements Callable<Integer> {
           ? Explorer.ofReplicas(scope.scope())
           : Explorer.ofProtocol(
               scope.scope().ofProtocol(),
-              UserClasses.protocol(UserClass.parse("protocol", protocol)),
+              UserLoader.protocol(UserClass.parse("protocol", protocol)),
               List.of(),
               new TreeMap<>(settings));
     } catch (IllegalArgumentException e) {

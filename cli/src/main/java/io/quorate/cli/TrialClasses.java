@@ -6,7 +6,7 @@ import io.quorate.base.text.Printable;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.UserClass;
 import io.quorate.fabric.run.RunDirectory;
-import io.quorate.fabric.server.UserClasses;
+import io.quorate.fabric.switchprogram.UserLoader;
 import io.quorate.testkit.origin.TestCall;
 import io.quorate.testkit.origin.TrialCode;
 import io.quorate.testkit.origin.TrialOrigin;
@@ -73,7 +73,7 @@ final class TrialClasses {
   static TrialCode code(Path run, String classPath) {
     TrialOrigin origin = origin(run);
     ClassLoader classes =
-        UserClasses.loader(
+        UserLoader.loader(
             OPTION + " " + classPath, Stream.of(classPath.split(":", 0)).map(Path::of).toList());
     PrintStream out = System.out;
     System.setOut(System.err);

@@ -111,7 +111,7 @@ final class LibrariesTest {
         publicTypes(Sources.of(ROOT).offered().stream())
             .collect(Collectors.groupingBy(LibrariesTest::typeName));
 
-    assertThat(byName).hasSizeBetween(200, 285);
+    assertThat(byName).hasSizeBetween(200, 290);
     byName.values().removeIf(each -> each.size() == 1);
     assertThat(byName.keySet()).isEqualTo(SHARED_NAMES);
   }

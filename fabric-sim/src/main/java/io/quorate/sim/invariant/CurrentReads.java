@@ -5,7 +5,7 @@ import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.machine.Execution;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -16,7 +16,7 @@ public final class CurrentReads implements Observer {
   private final ViolationSink report;
 
   /** By read, the slots that its answer must reflect. */
-  private final Map<Long, Long> floors = new HashMap<>();
+  private final Map<Long, Long> floors = new LinkedHashMap<>();
 
   private long executedBelow;
 

@@ -3,6 +3,7 @@ package io.quorate.fabric.server;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.switchprogram.ClientReads;
 import io.quorate.paxos.machine.KeyValueMachine;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *   &lt;client> &lt;request-id> ok [VALUE] | nil | fail VALUE | error REASON
  * </pre>
  */
-public final class KeyValueService implements UdpService {
+public final class KeyValueService implements UdpService, ClientReads.Store {
 
   public static final int CLIENTS_MAX = DuplicateRequestCache.CLIENTS_MAX;
 
@@ -32,12 +33,12 @@ public final class KeyValueService implements UdpService {
     return requests.answer(request);
   }
 
-  /** True if the datagram is a client's {@code get}. */
-  public static boolean isRead(byte[] datagram) {
+  @Override
+  public boolean isRead(byte[] datagram) {
     return READ.matcher(new String(datagram, ISO_8859_1)).lookingAt();
   }
 
-  /** Answers such a datagram, and remembers nothing of it. */
+  @Override
   public byte[] read(byte[] datagram) {
     int command = DuplicateRequestCache.request(datagram).length() + 1;
     byte[] answer = store.query(Arrays.copyOfRange(datagram, command, datagram.length));

@@ -4,6 +4,7 @@ import io.quorate.base.program.LogDisk;
 import io.quorate.base.random.SeededRandom;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.server.KeyValueService;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.MemberProgram;
 import io.quorate.fabric.switchprogram.ProtocolCode;
@@ -38,7 +39,9 @@ public final class MemberFactory {
     this.replicas = new ReplicaFactory(fabric, serviceIndex, random, machines);
     ProtocolCode code = ProtocolCode.of(fabric);
     this.protocol =
-        code == null ? null : new ProtocolGroup(code, directory, replicas.valueBytesMax());
+        code == null
+            ? null
+            : new ProtocolGroup(code, directory, replicas.valueBytesMax(), KeyValueService::new);
   }
 
   public Directory directory() {

@@ -4,7 +4,6 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
-import io.quorate.fabric.server.KeyValueService;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
@@ -25,16 +24,27 @@ public final class ClientReads {
   private static final int NODE_SHIFT = 47;
   private static final int START_SHIFT = 35;
 
+  /** A member's own copy of the service, which takes and gives the payloads of datagrams. */
+  public interface Store {
+    byte @Nullable [] answer(byte[] request);
+
+    boolean isRead(byte[] request);
+
+    /** Answers a read, and remembers nothing of it. */
+    byte[] read(byte[] request);
+  }
+
   private final Directory directory;
   private final Service service;
-  private final KeyValueService store = new KeyValueService();
+  private final Store store;
   private final SequencedMap<Long, byte[]> waiting = new LinkedHashMap<>();
   private long nextNumber;
 
   /** False once the copy may lack a write, which came in pieces or in deterministic mode. */
   private boolean isUsable;
 
-  ClientReads(Directory directory, int node, int incarnation, int frameBytesMax) {
+  ClientReads(Store store, Directory directory, int node, int incarnation, int frameBytesMax) {
+    this.store = store;
     this.directory = directory;
     this.service = directory.fabric().service();
     this.isUsable = frameBytesMax >= REPLY_BYTES_MAX;
@@ -59,7 +69,7 @@ public final class ClientReads {
   /** Keeps a client's packet and returns its number; -1 if the packet needs a slot. */
   long add(byte[] packet) {
     byte[] payload = isUsable ? payloadOf(packet) : null;
-    if (payload == null || !KeyValueService.isRead(payload)) {
+    if (payload == null || !store.isRead(payload)) {
       return -1;
     }
     waiting.put(nextNumber, packet);

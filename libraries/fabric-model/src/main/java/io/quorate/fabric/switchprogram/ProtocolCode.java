@@ -8,7 +8,6 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.server.UserClasses;
 import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import java.util.Collections;
@@ -45,7 +44,7 @@ public record ProtocolCode(
     return switch (fabric.ownProtocol()) {
       case null -> null;
       case ProtocolCode given -> given;
-      case UserClass type -> new ProtocolCode(UserClasses.protocol(type));
+      case UserClass type -> new ProtocolCode(UserLoader.protocol(type));
       default ->
           throw BadFile.whole(
               "fabric " + fabric.name(),

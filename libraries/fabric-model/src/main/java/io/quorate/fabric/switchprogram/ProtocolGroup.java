@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ public final class ProtocolGroup {
 
   final Configuration first;
   final ProtocolCode code;
+  final Supplier<ClientReads.Store> stores;
   final Directory directory;
   final PaxosGroup description;
 
@@ -57,7 +59,12 @@ public final class ProtocolGroup {
   /** The clients' requests that have reached a member. */
   long requests;
 
-  public ProtocolGroup(ProtocolCode code, Directory directory, int frameBytesMax) {
+  public ProtocolGroup(
+      ProtocolCode code,
+      Directory directory,
+      int frameBytesMax,
+      Supplier<ClientReads.Store> stores) {
+    this.stores = stores;
     Fabric fabric = directory.fabric();
     this.code = code;
     this.directory = directory;

@@ -269,7 +269,8 @@ public final class ProtocolProcess implements MemberProgram {
       this.nextNumber = (long) incarnation << START_SHIFT;
       this.reads =
           group.has(Feature.READS) && group.serving.contains(node)
-              ? new ClientReads(group.directory, node, incarnation, group.frameBytesMax)
+              ? new ClientReads(
+                  group.stores.get(), group.directory, node, incarnation, group.frameBytesMax)
               : null;
       this.decisions =
           new Decisions(node, group, host, registers, delivery, reads, action -> act(action::run));
