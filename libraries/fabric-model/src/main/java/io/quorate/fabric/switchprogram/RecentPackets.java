@@ -19,12 +19,19 @@ public final class RecentPackets {
 
   private final LinkedHashSet<Long> keys = new LinkedHashSet<>();
 
+  /** A ring of the keys' identifications, which is quicker to search. */
+  private final char[] identifications = new char[PACKETS_MAX];
+
+  private int nextPlace;
+
   /** Records a packet; returns false if it is a duplicate. */
   boolean add(int identification, int udpPorts, int udpChecksum) {
     long key = (long) identification << 48 | (long) udpChecksum << 32 | (udpPorts & 0xFFFFFFFFL);
     if (!keys.add(key)) {
       return false;
     }
+    identifications[nextPlace] = (char) identification;
+    nextPlace = (nextPlace + 1) % PACKETS_MAX;
     if (keys.size() > PACKETS_MAX) {
       keys.removeFirst();
     }
@@ -40,8 +47,8 @@ public final class RecentPackets {
   public int unseen() {
     int next = next();
     int unseen = 0xffff;
-    for (long key : keys) {
-      unseen = Math.min(unseen, (identification(key) - next) & 0xffff);
+    for (int place = 0; place < keys.size(); place++) {
+      unseen = Math.min(unseen, (identifications[place] - next) & 0xffff);
     }
     return unseen;
   }

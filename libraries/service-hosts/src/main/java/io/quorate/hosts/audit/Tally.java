@@ -47,7 +47,12 @@ public final class Tally {
   public Tally(List<Witness> witnesses, int quorum, boolean isStepped) {
     this.witnesses = witnesses;
     this.isStepped = isStepped;
+    ReplyDigest previous = ReplyDigest.NONE;
     for (Witness each : witnesses) {
+      if (each.reply.equals(previous)) {
+        continue; // Most hosts agree, and an equal reply adds nothing.
+      }
+      previous = each.reply;
       consider(each.reply, quorum);
       if (each.reply.datagrams() > 1) { // An edge passes a reply on datagram by datagram.
         consider(ReplyDigest.draft(each.reply.first(), each.reply.first(), 1), quorum);

@@ -10,16 +10,19 @@ import java.util.stream.Collectors;
 /** Files whose names are a prefix and a number in 16 hexadecimal digits. */
 public record NumberedFiles(HostFiles files, String prefix) {
 
+  private static final Pattern NUMBER = Pattern.compile("[0-7][0-9a-f]{15}");
+
   public String name(long number) {
     return prefix + HexFormat.of().toHexDigits(number);
   }
 
   /** The numbers of the files that exist. */
   public NavigableSet<Long> list() {
-    Pattern own = Pattern.compile(Pattern.quote(prefix) + "[0-7][0-9a-f]{15}");
     return files.names().stream()
-        .filter(own.asMatchPredicate())
-        .map(name -> HexFormat.fromHexDigitsToLong(name.substring(prefix.length())))
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> name.substring(prefix.length()))
+        .filter(NUMBER.asMatchPredicate())
+        .map(HexFormat::fromHexDigitsToLong)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

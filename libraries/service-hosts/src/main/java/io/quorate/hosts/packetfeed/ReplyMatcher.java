@@ -94,6 +94,9 @@ final class ReplyMatcher {
   private final ArrayDeque<SentRequest> overdue = new ArrayDeque<>();
   private int overdueBytes;
 
+  /** The end of {@link #recent}, before which all requests have a reply. */
+  private final ArrayDeque<SentRequest> sinceUnanswered = new ArrayDeque<>();
+
   private int streak;
   private long shortStreak;
   private long goneAfter = GONE_AFTER;
@@ -216,9 +219,21 @@ final class ReplyMatcher {
     client.unanswered.add(sent);
     latestWithId.put(key(request.socket(), request.payload()), sent);
     recent.add(sent);
+    sinceUnanswered.add(sent);
     if (recent.size() > RECENT_MAX) {
       retire(recent.remove());
     }
+    if (sinceUnanswered.size() > RECENT_MAX) {
+      sinceUnanswered.remove();
+    }
+  }
+
+  /** The recent requests, from the oldest without a reply on. */
+  private ArrayDeque<SentRequest> sinceUnanswered() {
+    while (!sinceUnanswered.isEmpty() && sinceUnanswered.element().datagrams > 0) {
+      sinceUnanswered.remove();
+    }
+    return sinceUnanswered;
   }
 
   /** Until when a datagram for the request that follows this one may belong to an earlier one. */
@@ -261,6 +276,7 @@ final class ReplyMatcher {
     latestWithId.clear();
     latestOfName.clear();
     recent.clear();
+    sinceUnanswered.clear();
     overdue.clear();
     overdueBytes = 0;
   }
@@ -292,7 +308,7 @@ final class ReplyMatcher {
   boolean isAnyReplyDue() {
     return expectsUnknownReplies()
         || (!overdue.isEmpty() && isDue(overdue.getLast()))
-        || recent.stream().anyMatch(each -> each.isRead && isDue(each));
+        || sinceUnanswered().stream().anyMatch(each -> each.isRead && isDue(each));
   }
 
   /** Oldest first. */
@@ -303,7 +319,7 @@ final class ReplyMatcher {
   /** The offset of the first request whose reply may still begin or go on, or the longest. */
   long openFrom() {
     boolean mayGoOn = expectsLongReplies();
-    return remembered()
+    return Stream.concat(overdue.stream(), (mayGoOn ? recent : sinceUnanswered()).stream())
         .filter(each -> isDue(each) || (mayGoOn && site.nowNs() - each.activeNs < site.patienceNs))
         .mapToLong(each -> each.request.offset())
         .findFirst()
@@ -319,7 +335,7 @@ final class ReplyMatcher {
   /** Until when a request that has had no reply may still get one. */
   long lastReplyDueNs() {
     long dueNs = overdue.isEmpty() ? Long.MIN_VALUE : overdue.getLast().activeNs + site.lateNs;
-    for (SentRequest each : recent) {
+    for (SentRequest each : sinceUnanswered()) {
       dueNs = each.datagrams == 0 ? Math.max(dueNs, each.activeNs + site.lateNs) : dueNs;
     }
     return dueNs;

@@ -103,15 +103,15 @@ public final class FlowBook {
   private static final int TEXTS_MAX = 1 << 16;
   private static final int PARTS_MAX = 1 << 10;
 
+  // Generated entries use no names, so each text is parsed once for all switches, repairs and runs.
+  private static final Memo<String, Flow> FLOWS = new Memo<>(TEXTS_MAX);
+  private static final Memo<String, Group> GROUPS = new Memo<>(TEXTS_MAX);
+
   private final Fabric fabric;
   private final List<FlowPlan> plans = new ArrayList<>();
   private final UserEntries userEntries;
   private final AppPipeline pipeline;
   private @Nullable Routes allUp;
-
-  // Generated entries use no names, so each text is parsed once for all switches and all repairs.
-  private final Memo<String, Flow> parsedFlows = new Memo<>(TEXTS_MAX);
-  private final Memo<String, Group> parsedGroups = new Memo<>(TEXTS_MAX);
 
   // The same few leaders and paths come again and again. A key lists what a part is made from.
   private final Memo<List<?>, List<Flow>> fixed = new Memo<>(PARTS_MAX);
@@ -353,7 +353,7 @@ public final class FlowBook {
         each.stream()
             .flatMap(plan -> plan.groups().stream())
             .distinct()
-            .map(text -> parsedGroups.get(text, () -> FlowSyntax.group(text, Names.NONE)))
+            .map(text -> GROUPS.get(text, () -> FlowSyntax.group(text, Names.NONE)))
             .toList();
     List<String> texts = each.stream().flatMap(plan -> plan.flows().stream()).distinct().toList();
     return new Entries(groups, parse(texts));
@@ -368,7 +368,7 @@ public final class FlowBook {
 
   private List<Flow> parse(List<String> texts) {
     return texts.stream()
-        .map(text -> parsedFlows.get(text, () -> FlowSyntax.flow(text, Names.NONE)))
+        .map(text -> FLOWS.get(text, () -> FlowSyntax.flow(text, Names.NONE)))
         .toList();
   }
 }
