@@ -12,8 +12,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- jqwik's reports then name the parameters of a property. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>
-    <!-- A short trial ends before Java's optimizing compiler pays. Remove this for trials of minutes. -->
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
+    <!-- A short trial ends before Java's optimizing compiler pays. Remove the first two options for trials of minutes. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.2 -XX:+UseParallelGC</argLine>
   </properties>
 
   <dependencies>

@@ -1,6 +1,7 @@
 """`quorate attach --mininet` on networks of all shapes. The Attach*IT classes run each test by itself."""
 
 import csv
+import gzip
 import json
 import os
 import re
@@ -401,7 +402,7 @@ class Faults(Network):
         said = self.verdict(f"--faults {FAULTS / 'fail-over.yaml'} --workload kv:requests=100,think=50ms", "5min")
         # The elections in the timeline come from the members' own recordings.
         leader, hit = "", []
-        for line in (Path(self.directory) / "timeline.jsonl").read_text().splitlines():
+        for line in gzip.decompress((Path(self.directory) / "timeline.jsonl.gz").read_bytes()).decode().splitlines():
             event = json.loads(line)
             if event.get("kind") == "election" and event["text"] == "leads":
                 leader = event["node"]

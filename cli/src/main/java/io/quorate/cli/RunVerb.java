@@ -80,6 +80,12 @@ final class RunVerb implements Callable<Integer>, Checkable {
 
   @ArgGroup private Place where = new Place();
 
+  @Option(
+      names = "--pcap",
+      description =
+          "Write every frame to trace.pcapng in the run directory. Default: only if the run fails.")
+  private boolean pcap;
+
   @Option(names = "--json", description = "Print the summary as JSON, without progress.")
   private boolean json;
 
@@ -107,6 +113,9 @@ final class RunVerb implements Callable<Integer>, Checkable {
   }
 
   private Scenarios scenarios() {
+    if (pcap && where.none) {
+      throw BadFile.whole("--pcap", "needs a run directory", "leave out --no-out");
+    }
     if (knobs && !faultsName.equals(ScenarioOptions.RANDOM)) {
       throw BadFile.whole(
           "--knobs",
@@ -142,7 +151,8 @@ final class RunVerb implements Callable<Integer>, Checkable {
           run(
               scenarios.command(console, seed) + measured.arguments(),
               scenario,
-              new SimulatedRuns(console, options.budget(), collector, measured));
+              new SimulatedRuns(console, options.budget(), collector, measured)
+                  .keepingFrames(pcap));
       unsent.forEach(console::complain);
       return unsent.isEmpty() ? code : ExitCode.worse(code, ExitCode.UNKNOWN);
     }

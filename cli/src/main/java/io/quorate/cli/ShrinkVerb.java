@@ -1,8 +1,11 @@
 package io.quorate.cli;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.file.BadFile;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.RealServer;
+import io.quorate.fabric.campaign.Shrinking;
+import io.quorate.fabric.campaign.Soak;
 import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
@@ -19,16 +22,12 @@ import io.quorate.ovs.run.LiveScenario;
 import io.quorate.sim.shrink.FaultsNeeded;
 import io.quorate.sim.shrink.Shrinker;
 import io.quorate.sim.shrink.Shrunk;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,15 +38,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "shrink",
     description = {
-      "Repeats a failed run, then reduces its faults, load, duration and fabric as far as the same failure still occurs. Writes the result to a run directory, and prints the command that repeats it."
+      "Repeats a failed run, then reduces its faults, load, duration and fabric as far as the same failure still occurs. Writes the result to a run directory, and prints the command that repeats it. Ctrl-C ends the search, and writes the smallest run so far."
     },
     footer = {
       "  ./quorate shrink runs/wan-three-4711",
       "  ./quorate shrink runs/wan-three-4711 --runs 50000 --out small"
     })
 final class ShrinkVerb implements Callable<Integer> {
-
-  private static final double NS_PER_S = 1e9;
 
   private final Console console;
 
@@ -59,7 +56,7 @@ final class ShrinkVerb implements Callable<Integer> {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "Real-time limit for the search, instead of the default of --runs. The result then depends on the machine.")
+          "Real-time limit for the search. If it is reached, the result depends on the machine. Default: 2m, or none with --runs.")
   private @Nullable Long limitNs;
 
   @Option(
@@ -67,7 +64,7 @@ final class ShrinkVerb implements Callable<Integer> {
       paramLabel = "N",
       description =
           "Maximum number of runs in the search. A run with more than 10,000 events counts"
-              + " as several runs. Default: 5000.")
+              + " as several runs. Default: 5000, or none with --for.")
   private @Nullable Integer runsMax;
 
   @Option(
@@ -81,8 +78,15 @@ final class ShrinkVerb implements Callable<Integer> {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "Real-time limit for checking a history. Default: as many steps as take about 10s.")
+          "Limit for checking a history, as the number of steps that take about this time. Default: 10s.")
   private @Nullable Long budgetNs;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description =
+          "Runs at a time; the result is the same for any number. Default: one for each processor.")
+  private int jobs = Math.min(Runtime.getRuntime().availableProcessors(), Soak.JOBS_MAX);
 
   @Mixin private final TrialClasses classes;
 
@@ -101,6 +105,12 @@ final class ShrinkVerb implements Callable<Integer> {
     if (runsMax != null && runsMax < 1) {
       throw BadFile.whole("--runs " + runsMax, "is not positive", "give a number such as 5000");
     }
+    if (jobs < 1 || jobs > Soak.JOBS_MAX) {
+      throw BadFile.whole("--jobs " + jobs, "out of range", "write 1 to " + Soak.JOBS_MAX);
+    }
+    if (out != null) {
+      RunDirectory.requireFree(out);
+    }
     RunDirectory.Recorded recorded = LiveRunDirectory.isOne(run) ? null : server.read(run, classes);
     Scenario original =
         recorded == null ? simulated(LiveRunDirectory.scenario(run)) : recorded.scenario();
@@ -110,7 +120,10 @@ final class ShrinkVerb implements Callable<Integer> {
           "is a run of a plain network, and shrink is for Paxos fabrics",
           "remove lines from a copy of its faults.yaml, and pass that to run --faults");
     }
-    Budget budget = budgetNs == null ? countedBudget() : Budget.of(Duration.ofNanos(budgetNs));
+    Budget budget =
+        budgetNs == null
+            ? countedBudget()
+            : Shrinker.inSteps(Budget.of(Duration.ofNanos(budgetNs)));
     SimulatedRuns runs = new SimulatedRuns(console, budget);
     RunResult result = runs.run(original, !json);
     SavedServer.changes(run, original.application())
@@ -124,16 +137,42 @@ final class ShrinkVerb implements Callable<Integer> {
               "soak its fabric.yaml to find a run that fails there")
           : BadFile.whole(run.toString(), fine(recorded, result), "name a failed run");
     }
-    if (!json) {
-      console.out().print(SimulatedReport.of(original, result).text());
+    StatusLine line = new StatusLine(console);
+    try (Shrinking shrinking = new Shrinking(jobs, json ? _ -> {} : line::offer)) {
+      if (!json) {
+        console.out().print(SimulatedReport.of(original, result).text());
+        UncheckedIo.run(console.out()::flush);
+      }
+      Shrunk shrunk;
+      try (line) {
+        shrunk = shrink(shrinking, original, result, budget);
+      }
+      save(shrunk, runs, budget);
+    } catch (UncheckedIOException e) {
+      throw BadFile.whole(
+          "" + Objects.requireNonNullElseGet(out, this::besideTheOriginal),
+          SimulatedRuns.reason(e),
+          "choose a writable directory");
     }
-    Shrunk shrunk = shrink(original, result, budget);
-    SimulatedRuns.Saved saved =
+    return ExitCode.VIOLATION;
+  }
+
+  /** This also works after Ctrl-C, which waits for it. */
+  private void save(Shrunk shrunk, SimulatedRuns runs, Budget budget) {
+    SimulatedRuns.Saved saved;
+    try (RunDirectory directory =
         out == null
-            ? runs.runNumbered(shrunk.scenario(), besideTheOriginal(), !json)
-            : runs.run(shrunk.scenario(), out, !json);
+            ? RunDirectory.createNumbered(besideTheOriginal(), shrunk.scenario())
+            : RunDirectory.create(out, shrunk.scenario())) {
+      directory.capture(Long.MAX_VALUE);
+      RunResult result = runs.run(shrunk.scenario(), directory.outputs(), !json);
+      directory.finish(result);
+      saved = new SimulatedRuns.Saved(result, directory.place());
+    }
     TrialClasses.copyOrigin(run, saved.place());
-    FaultsNeeded.saveIn(saved.place(), shrunk.scenario(), saved.result(), budget);
+    if (shrunk.end().isRepeatable()) {
+      FaultsNeeded.saveIn(saved.place(), shrunk.scenario(), saved.result(), budget);
+    }
     // The text has shown the original run; the JSON describes the shrunk one.
     Report report =
         json
@@ -141,7 +180,7 @@ final class ShrinkVerb implements Callable<Integer> {
             : Report.indented(RunOutcome.VIOLATION, Line.rows(List.of("")));
     List<Line> footer = runs.footer(saved, classes.asArguments() + server.asArguments());
     var _ = console.print(report.plus(lines(shrunk)).plus(footer), json);
-    return ExitCode.VIOLATION;
+    UncheckedIo.run(console.out()::flush);
   }
 
   /** For the check of a history, the same on every machine. */
@@ -166,8 +205,13 @@ final class ShrinkVerb implements Callable<Integer> {
   }
 
   private List<Line> lines(Shrunk shrunk) {
-    String option = limitNs == null ? "--runs gives it more" : "--for gives it more time";
-    String more = shrunk.isFinished() ? "" : "; the search is incomplete, " + option;
+    String more =
+        switch (shrunk.end()) {
+          case FINISHED -> "";
+          case OUT_OF_RUNS -> "; the search is incomplete, --runs gives it more";
+          case OUT_OF_TIME -> "; the search is incomplete, --for gives it more time";
+          case INTERRUPTED -> "; the search was interrupted";
+        };
     return List.of(
         Line.of(Label.SHRUNK_TO, shrunk.describe().strip())
             .with("failure", shrunk.failure().toString())
@@ -196,29 +240,14 @@ final class ShrinkVerb implements Callable<Integer> {
     return folder == null ? name : folder.resolve(name);
   }
 
-  private Shrunk shrink(Scenario original, RunResult result, Budget budget) {
-    Function<Scenario, RunResult> simulator = Shrinker.simulator(result, budget);
-    AtomicInteger made = new AtomicInteger();
-    long beganNs = System.nanoTime();
-    try (StatusLine line = new StatusLine(console)) {
-      Consumer<Supplier<String>> told = json ? _ -> {} : line::offer;
-      return Shrinker.shrink(
-          original,
-          result,
-          scenario -> {
-            int number = made.incrementAndGet();
-            told.accept(() ->
-                String.format(
-                    Locale.ROOT,
-                    "%4.0f s  run %s, with %s faults",
-                    (System.nanoTime() - beganNs) / NS_PER_S,
-                    number,
-                    Disturbances.others(scenario.faults()).size()));
-            return simulator.apply(scenario);
-          },
-          Objects.requireNonNullElse(
-              runsMax, limitNs == null ? Shrinker.RUNS_DEFAULT : Shrinker.RUNS_MAX),
-          limitNs == null ? Budget.unlimitedTime() : Budget.of(Duration.ofNanos(limitNs)));
-    }
+  private Shrunk shrink(Shrinking shrinking, Scenario original, RunResult result, Budget checks) {
+    Budget usual = runsMax == null ? Budget.of(Shrinking.TIME_DEFAULT) : Budget.unlimitedTime();
+    return shrinking.shrink(
+        original,
+        result,
+        checks,
+        Objects.requireNonNullElse(
+            runsMax, limitNs == null ? Shrinker.RUNS_DEFAULT : Shrinker.RUNS_MAX),
+        limitNs == null ? usual : Budget.of(Duration.ofNanos(limitNs)));
   }
 }

@@ -14,6 +14,7 @@ import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceLog;
 import java.io.UncheckedIOException;
@@ -39,6 +40,7 @@ final class SimulatedRuns {
   private final Budget budget;
   private final DatagramSink collector;
   private final MeasureOptions measuring;
+  private boolean keepsFrames;
 
   SimulatedRuns(Console console, Budget budget) {
     this(console, budget, DatagramSink.NONE, MeasureOptions.DEFAULT);
@@ -51,15 +53,25 @@ final class SimulatedRuns {
     this.budget = budget;
   }
 
+  /** Says whether a run that passes gets a capture. */
+  SimulatedRuns keepingFrames(boolean keeps) {
+    keepsFrames = keeps;
+    return this;
+  }
+
   /** Runs without writing a directory. */
   RunResult run(Scenario scenario, boolean showsProgress) {
     RunResult result = run(scenario, Outputs.NONE, showsProgress);
     if (result.violations().stream().noneMatch(each -> UNNAMED.matcher(each.what()).find())) {
       return result;
     }
-    // Only a run with a timeline knows its requests by their clients' names.
-    Outputs named = new Outputs(null, new DiscardedTimeline());
-    return MeasuredRuns.with(measuring, scenario, Run.execute(scenario, named, _ -> {}, budget));
+    return MeasuredRuns.with(
+        measuring, scenario, Run.execute(scenario, withNames(null), _ -> {}, budget));
+  }
+
+  /** Only a run with a timeline knows its requests by their clients' names. */
+  static Outputs withNames(@Nullable PcapngWriter frames) {
+    return new Outputs(frames, new DiscardedTimeline());
   }
 
   private static final class DiscardedTimeline implements TraceLog {
@@ -129,7 +141,11 @@ final class SimulatedRuns {
             return created;
           });
       try {
+        if (keepsFrames) {
+          directory.capture(Long.MAX_VALUE);
+        }
         RunResult result = run(scenario, directory.outputs(), showsProgress);
+        directory.completeCapture(result);
         interruption.notDuring(() -> directory.finish(result));
         return new Saved(result, directory.place());
       } finally {
@@ -146,7 +162,7 @@ final class SimulatedRuns {
     }
   }
 
-  private RunResult run(Scenario scenario, Outputs files, boolean showsProgress) {
+  RunResult run(Scenario scenario, Outputs files, boolean showsProgress) {
     return MeasuredRuns.with(measuring, scenario, execute(scenario, files, showsProgress));
   }
 

@@ -11,6 +11,7 @@ import io.quorate.fabric.report.Line;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.trace.PerfettoWriter;
 import io.quorate.fabric.trace.Timeline;
+import io.quorate.fabric.trace.TimelineFile;
 import io.quorate.fabric.trace.TimelineFilter;
 import io.quorate.fabric.trace.TimelineStyle;
 import io.quorate.fabric.trace.TraceEvent;
@@ -144,7 +145,7 @@ final class TraceVerb implements Callable<Integer> {
     List<String> columns = columns(fabric());
     checkNodes(columns);
     int columnsWide = width == 0 ? Math.max(WIDTH_MIN, console.columns()) : checkedWidth();
-    Path timeline = run.resolve(RunDirectory.TIMELINE);
+    Path timeline = TimelineFile.in(run);
     if (Files.exists(timeline) || !LiveRunDirectory.isOne(run)) {
       show(timeline, columns, columnsWide);
     } else {
@@ -154,8 +155,7 @@ final class TraceVerb implements Callable<Integer> {
   }
 
   private Fabric fabric() {
-    if (Files.exists(run.resolve(TEXT_TIMELINE))
-        && !Files.exists(run.resolve(RunDirectory.TIMELINE))) {
+    if (Files.exists(run.resolve(TEXT_TIMELINE)) && !Files.exists(TimelineFile.in(run))) {
       throw BadFile.whole(
           run.toString(), "has its timeline only as text", "read " + run.resolve(TEXT_TIMELINE));
     }
@@ -195,7 +195,7 @@ final class TraceVerb implements Callable<Integer> {
       if (Timeline.show(
               timeline, filter(fromNs, toNs), this::isNamed, columns, columnsWide, style, out)
           == 0) {
-        out.append(Files.size(timeline) == 0 ? NO_EVENTS : "no events match").append('\n');
+        out.append(TimelineFile.isEmpty(timeline) ? NO_EVENTS : "no events match").append('\n');
       }
       out.flush();
     } catch (IOException e) {

@@ -115,7 +115,7 @@ final class CollectVerbTest {
             """
                 + sampling);
     Path run = directory.resolve("run");
-    Invocation invocation = Invocation.of("run", file, "--duration", "2s", "--out", run);
+    Invocation invocation = Invocation.of("run", file, "--duration", "2s", "--pcap", "--out", run);
     assertThat(invocation.exitCode()).as(invocation.out() + invocation.err()).isZero();
     return run;
   }

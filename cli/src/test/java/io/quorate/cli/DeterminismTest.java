@@ -49,7 +49,8 @@ final class DeterminismTest {
     assertThat(first.exitCode()).as(first.err()).isZero();
     assertThat(second.field("digest")).isEqualTo(first.field("digest"));
     for (String file :
-        List.of("history.edn", "history.jsonl", "trace.pcapng", "timeline.jsonl", "summary.json")) {
+        List.of(
+            "history.edn", "history.jsonl", "trace.pcapng", "timeline.jsonl.gz", "summary.json")) {
       assertThat(other.resolve(file)).hasSameBinaryContentAs(one.resolve(file));
     }
   }
@@ -67,6 +68,7 @@ final class DeterminismTest {
         "random",
         "--duration",
         "1s",
+        "--pcap",
         "--out",
         place);
   }

@@ -11,6 +11,7 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fixture.Patience;
+import io.quorate.fixture.Timelines;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machinerun.MachineRun;
 import io.quorate.operations.service.JoinedStatus;
@@ -125,8 +126,7 @@ final class LiveMachinesTest {
     assertThat(report.text().lines().filter(line -> line.startsWith("not checked")))
         .allMatch(line -> line.contains("was away"));
     assertThat(report.text()).contains("linearizable", "all the same in the same order", "widened");
-    assertThat(Files.readString(root.resolve("run/timeline.jsonl")))
-        .contains("restart m3", "silence m2");
+    assertThat(Timelines.text(root.resolve("run"))).contains("restart m3", "silence m2");
     assertThat(LiveRunDirectory.scenario(root.resolve("run")).faults().faults())
         .map(TimedFault::fault)
         .contains(

@@ -7,12 +7,12 @@ import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
 import io.quorate.fixture.Browser;
 import io.quorate.fixture.Patience;
+import io.quorate.fixture.Timelines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -76,10 +76,12 @@ final class PagesTest {
     return JsonText.read(run.resolve("summary.json"));
   }
 
-  private static List<JsonObject> timeline(Path run) throws IOException {
-    try (Stream<String> lines = Files.lines(run.resolve("timeline.jsonl"))) {
-      return lines.map(JsonText::object).filter(each -> each.has("kind")).toList();
-    }
+  private static List<JsonObject> timeline(Path run) {
+    return Timelines.text(run)
+        .lines()
+        .map(JsonText::object)
+        .filter(each -> each.has("kind"))
+        .toList();
   }
 
   private static List<JsonObject> events(Path run, String kind) throws IOException {

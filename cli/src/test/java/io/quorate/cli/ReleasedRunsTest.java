@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens whole run directories of releases 0.7.0 to 0.9.0: a simulated run, one with Redis, and a
+ * Opens whole run directories of releases 0.7.0 to 0.10.0: a simulated run, one with Redis, and a
  * live run. The live run of 0.9.0 has used the fast path, and a second one deterministic mode.
  */
 @Tag("slow")
@@ -39,6 +39,7 @@ final class ReleasedRunsTest {
     unpack("0.7.0");
     unpack("0.8.0");
     unpack("0.9.0");
+    unpack("0.10.0");
   }
 
   private static void unpack(String release) throws IOException {
@@ -64,7 +65,8 @@ final class ReleasedRunsTest {
     "0.9.0/simulated, 22",
     "0.9.0/with-server, 16",
     "0.9.0/live, 24",
-    "0.9.0/deterministic, 8"
+    "0.9.0/deterministic, 8",
+    "0.10.0/simulated, 13"
   })
   void everyCommandOpensTheRun(String name, int operations, @TempDir Path out) {
     Path run = runs.resolve(name);

@@ -38,7 +38,7 @@ final class RunVerbTest {
     assertThat(place)
         .isDirectoryContaining(file -> file.endsWith("scenario.yaml"))
         .isDirectoryContaining(file -> file.endsWith("history.edn"))
-        .isDirectoryContaining(file -> file.endsWith("trace.pcapng"));
+        .isDirectoryContaining(file -> file.endsWith("timeline.jsonl.gz"));
   }
 
   @Tag("long")

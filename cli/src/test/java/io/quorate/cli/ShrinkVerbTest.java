@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixture.Seeds;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,8 +82,8 @@ final class ShrinkVerbTest {
   @Test
   void theSameRunsGiveTheSameResultAndItsNeededFaults() {
     Path run = staleRead(temp);
-    Invocation once = Invocation.of("shrink", run, "--runs", 50);
-    Invocation again = Invocation.of("shrink", run, "--runs", 50);
+    Invocation once = Invocation.of("shrink", run, "--runs", 50, "--jobs", 1);
+    Invocation again = Invocation.of("shrink", run, "--runs", 50, "--jobs", 4);
 
     assertThat(once.field("fails")).endsWith("--runs gives it more");
     assertThat(Path.of(again.field("run directory"), "scenario.yaml"))
@@ -91,6 +92,25 @@ final class ShrinkVerbTest {
         .content()
         .contains("partition");
     assertThat(Invocation.of("shrink", run, "--runs", 0).exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+  }
+
+  @Tag("slow")
+  @Test
+  void aSignalLeavesTheSmallestRunSoFar() throws IOException, InterruptedException {
+    Path run = staleRead(temp);
+    Process shrink =
+        new ProcessBuilder(Invocation.javaCommand(Invocation.BRIEF, "shrink", run, "--for", "1h"))
+            .redirectError(temp.resolve("errors").toFile())
+            .start();
+    try (BufferedReader out = shrink.inputReader()) {
+      assertThat(out.readLine()).startsWith("fabric");
+      shrink.toHandle().destroy();
+
+      assertThat(out.readAllAsString()).contains("the search was interrupted", run + "-shrunk");
+      assertThat(shrink.waitFor()).isEqualTo(128 + 15);
+    }
+    assertThat(Invocation.of("replay", run + "-shrunk").field("VIOLATION"))
+        .startsWith("fresh reads");
   }
 
   @Test

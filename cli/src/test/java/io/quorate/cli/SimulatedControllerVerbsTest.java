@@ -2,8 +2,8 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Timelines;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,8 +27,7 @@ final class SimulatedControllerVerbsTest {
     Invocation replay = Invocation.of("replay", place);
 
     assertThat(run.field("invariants")).as(run.err()).isEqualTo("all held");
-    assertThat(Files.readString(place.resolve("timeline.jsonl")))
-        .contains("POST /v2.0/physical-networks");
+    assertThat(Timelines.text(place)).contains("POST /v2.0/physical-networks");
     assertThat(replay.field("replay")).startsWith("the same digest");
   }
 

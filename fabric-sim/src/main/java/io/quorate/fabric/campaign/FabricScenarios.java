@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * The scenarios of a campaign on one fabric. Some have random faults ({@link Knobs}), a few have a
@@ -53,6 +54,8 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   private final long aimedNs;
   private final Application application;
   private final boolean isDeterministic;
+  private final LongFunction<Fabric> sizes;
+  private final UnaryOperator<Scenario> filter;
 
   /** One of the first seeds of a block, and what it and those before it have covered. */
   private record Pilot(Scenario scenario, Coverage covered) {}
@@ -66,7 +69,15 @@ public final class FabricScenarios implements LongFunction<Scenario> {
    */
   public FabricScenarios(
       Fabric fabric, Workload workload, long durationNs, Application application) {
-    this(fabric, workload, durationNs, durationNs, application, false);
+    this(
+        fabric,
+        workload,
+        durationNs,
+        durationNs,
+        application,
+        false,
+        _ -> fabric,
+        UnaryOperator.identity());
   }
 
   private FabricScenarios(
@@ -75,25 +86,48 @@ public final class FabricScenarios implements LongFunction<Scenario> {
       long durationNs,
       long aimedNs,
       Application application,
-      boolean isDeterministic) {
+      boolean isDeterministic,
+      LongFunction<Fabric> sizes,
+      UnaryOperator<Scenario> filter) {
     this.fabric = fabric;
     this.workload = workload;
     this.durationNs = durationNs;
     this.aimedNs = aimedNs;
     this.application = application;
     this.isDeterministic = isDeterministic;
+    this.sizes = sizes;
+    this.filter = filter;
   }
 
   /** The same campaign, but aimed runs last longer if a user's protocol has long timeouts. */
   public FabricScenarios withTimeForElections() {
     long neededNs = TIMEOUTS_PER_RUN * Nemesis.startUpNs(calm(0, MEASURING_NS));
     return new FabricScenarios(
-        fabric, workload, durationNs, Math.max(durationNs, neededNs), application, isDeterministic);
+        fabric,
+        workload,
+        durationNs,
+        Math.max(durationNs, neededNs),
+        application,
+        isDeterministic,
+        sizes,
+        filter);
   }
 
   /** The same campaign, but the servers of every run are under the log's clock. */
   public FabricScenarios deterministic() {
-    return new FabricScenarios(fabric, workload, durationNs, aimedNs, application, true);
+    return new FabricScenarios(
+        fabric, workload, durationNs, aimedNs, application, true, sizes, filter);
+  }
+
+  /**
+   * The same campaign for a trial of a protocol.
+   *
+   * @param bySeed gives the fabric, or one with the same members and fewer hosts
+   * @param allowed removes faults from a scenario
+   */
+  public FabricScenarios narrowed(LongFunction<Fabric> bySeed, UnaryOperator<Scenario> allowed) {
+    return new FabricScenarios(
+        fabric, workload, durationNs, aimedNs, application, isDeterministic, bySeed, allowed);
   }
 
   private Scenario withClock(Scenario drawn) {
@@ -132,6 +166,16 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   }
 
   SeedRun draw(long seed) {
+    SeedRun drawn = drawUnfiltered(seed);
+    Scenario allowed = filter.apply(drawn.scenario());
+    if (allowed.equals(drawn.scenario())) {
+      return drawn;
+    }
+    var _ = drawn.drop();
+    return new SeedRun(allowed, null);
+  }
+
+  private SeedRun drawUnfiltered(long seed) {
     if (canLast() && isDrawn(seed, "whether lasting", LASTING_ONE_IN)) {
       return new SeedRun(lasting(seed), null);
     }
@@ -145,7 +189,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
       return new SeedRun(refusing(seed), null);
     }
     if (!isAimed(seed)) {
-      Scenario drawn = Knobs.drawn(fabric, workload, seed, durationNs, application);
+      Scenario drawn = Knobs.drawn(sizes.apply(seed), workload, seed, durationNs, application);
       return new SeedRun(withClock(drawn), null);
     }
     long place = Math.floorMod(seed, BLOCK_SEEDS);
@@ -215,7 +259,8 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   }
 
   private Scenario calm(long seed, long lengthNs) {
-    return new Scenario(fabric, fewRequests(seed), FaultSchedule.NONE, seed, lengthNs, application);
+    return new Scenario(
+        sizes.apply(seed), fewRequests(seed), FaultSchedule.NONE, seed, lengthNs, application);
   }
 
   /** Keeps logs short, and yet gives a leader a request soon after it has won. */

@@ -9,11 +9,13 @@ public final class Disturbed {
 
   /** Only Paxos in switches has disturbances that a schedule must name. */
   public static Scenario of(Scenario scenario) {
-    boolean isInSwitches =
-        scenario.fabric().hasPaxos()
-            && !ProvidedController.isIn(scenario.fabric())
-            && !(scenario.application() instanceof OwnMachine);
-    return isInSwitches ? scenario.with(Disturbances.addTo(scenario.faults())) : scenario;
+    return isInSwitches(scenario) ? scenario.with(Disturbances.addTo(scenario.faults())) : scenario;
+  }
+
+  static boolean isInSwitches(Scenario scenario) {
+    return scenario.fabric().hasPaxos()
+        && !ProvidedController.isIn(scenario.fabric())
+        && !(scenario.application() instanceof OwnMachine);
   }
 
   public static Scenario without(Scenario scenario) {

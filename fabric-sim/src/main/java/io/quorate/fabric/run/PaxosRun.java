@@ -49,10 +49,15 @@ final class PaxosRun implements Simulation {
   private long caughtUpNs;
   private long repeatedNs;
   private long framesMax = Long.MAX_VALUE;
+  private boolean endsWithTheLastAnswer;
 
   PaxosRun(RunContext context) {
     this.context = context;
     this.hasFeatures = !ProtocolCode.features(context.scenario.fabric()).isEmpty();
+  }
+
+  void endWithTheLastAnswer() {
+    endsWithTheLastAnswer = true;
   }
 
   @Override
@@ -134,6 +139,9 @@ final class PaxosRun implements Simulation {
     }
     drainedNs = context.simulator.nowNs();
     work = context.fabric.work();
+    if (endsWithTheLastAnswer) {
+      return;
+    }
     clients().forEach(ClientProcesses::hush); // Stops retries that cannot succeed.
     awaitClosing(loop, patienceNs);
     awaitTimers(loop);

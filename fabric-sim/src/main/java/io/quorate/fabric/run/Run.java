@@ -47,6 +47,20 @@ public final class Run {
     }
   }
 
+  /**
+   * As above, but a run in switches also ends once its clients have all their answers. It has the
+   * history of the whole run, and lacks the checks of the replicas that would follow.
+   */
+  public static RunResult untilAnswered(Scenario scenario, Budget budget, long endNs) {
+    if (!Disturbed.isInSwitches(scenario)) {
+      return execute(scenario, Outputs.NONE, Progress.NONE, budget, endNs);
+    }
+    try (PaxosRun run = new PaxosRun(new RunContext(scenario, Outputs.NONE))) {
+      run.endWithTheLastAnswer();
+      return new RunLoop(run, Progress.NONE, endNs).execute(scenario.durationNs(), budget);
+    }
+  }
+
   private static Simulation simulation(Scenario scenario, Outputs outputs) {
     if (!scenario.fabric().hasPaxos()) {
       return new NetworkRun(scenario, outputs);

@@ -21,8 +21,8 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.fabric.tally.SlotsFile;
-import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.SampleCapture;
+import io.quorate.fabric.trace.TimelineFile;
 import io.quorate.fabric.trace.TimelineWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,9 +50,9 @@ import org.jspecify.annotations.Nullable;
  *   requests.csv     the times of each request
  *   verdict.json     what the check of the history found, if the model is the user's own
  *   violation.json   the nodes, slots and requests of the first violation
- *   trace.pcapng     every frame, on every port
+ *   trace.pcapng     every frame, on every port, if the run failed or the caller asked
  *   samples.pcapng   sFlow and IPFIX datagrams, if the fabric has sampling
- *   timeline.jsonl   what `quorate trace` draws
+ *   timeline.jsonl.gz  what `quorate trace` draws
  *   slots.txt        what each slot holds
  *   flows.txt        what each flow entry counted; `quorate compare` reads both
  *   summary.txt      what was printed at the end
@@ -69,8 +69,6 @@ public final class RunDirectory implements AutoCloseable {
   static final String FAULTS = "faults.yaml";
   private static final String SUMMARY = "summary.txt";
 
-  public static final String TIMELINE = "timeline.jsonl";
-
   /** What the run of an exploration has in place of a scenario. */
   public static final String SCOPE = "scope.txt";
 
@@ -80,7 +78,7 @@ public final class RunDirectory implements AutoCloseable {
   private final boolean numbered;
   private final StagedDirectory draft;
   private final Scenario scenario;
-  private final PcapngWriter capture;
+  private final RunCapture capture;
   private final TimelineWriter timeline;
   private final BreachLog breaches;
   private final SlotsFile slots;
@@ -98,11 +96,8 @@ public final class RunDirectory implements AutoCloseable {
         FABRIC,
         FabricFile.write(
             ClassCopies.into(draft.path(), scenario.fabric(), ClassCopies.SAVED_BYTES_MAX)));
-    this.capture =
-        PcapngWriter.create(
-            draft.file("trace.pcapng"),
-            "Quorate: fabric " + scenario.fabric().name() + ", seed " + scenario.seed());
-    this.timeline = TimelineWriter.create(draft.file(TIMELINE));
+    this.capture = new RunCapture(draft.file(RunCapture.NAME), scenario);
+    this.timeline = TimelineWriter.create(draft.file(TimelineFile.NAME));
     this.breaches = new BreachLog(timeline);
     this.slots = SlotsFile.create(draft.file(SlotsFile.NAME));
     this.samples =
@@ -118,10 +113,15 @@ public final class RunDirectory implements AutoCloseable {
    * @throws BadFile if it exists or cannot be written; then nothing is left
    */
   public static RunDirectory create(Path place, Scenario scenario) {
+    requireFree(place);
+    return begin(place, false, scenario);
+  }
+
+  /** Throws {@link BadFile} if something has this name. */
+  public static void requireFree(Path place) {
     if (Files.exists(place, LinkOption.NOFOLLOW_LINKS)) {
       throw taken(place);
     }
-    return begin(place, false, scenario);
   }
 
   /**
@@ -171,9 +171,22 @@ public final class RunDirectory implements AutoCloseable {
     };
   }
 
+  /** Keeps the frames even if the run passes, up to this size. Call it before {@link #outputs}. */
+  public void capture(long bytesMax) {
+    capture.request(bytesMax);
+  }
+
+  /**
+   * Does the slow part of {@link #finish} ahead of it: a failed run may be repeated for its frames.
+   */
+  public void completeCapture(RunResult result) {
+    capture.complete(result);
+  }
+
   /** Where the run writes while it goes. */
   public Outputs outputs() {
-    return new Outputs(capture, breaches, slots, samples == null ? DatagramSink.NONE : samples);
+    return new Outputs(
+        capture.writer(), breaches, slots, samples == null ? DatagramSink.NONE : samples);
   }
 
   /**
@@ -184,6 +197,7 @@ public final class RunDirectory implements AutoCloseable {
    */
   public void finish(RunResult result) {
     try {
+      capture.complete(result);
       closeOutputs();
       draft.write(
           FAULTS, FaultFile.write(PlayedFaults.of(scenario.faults(), result.moments()).schedule()));

@@ -10,6 +10,7 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.RunDirectory;
+import io.quorate.fabric.trace.TimelineFile;
 import io.quorate.fabric.trace.TimelineWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -139,7 +140,7 @@ public record Explored(
       try {
         draft.write(RunDirectory.SCOPE, scope + "\n");
         draft.write("fabric.yaml", found.fabric());
-        try (TimelineWriter timeline = TimelineWriter.create(draft.file(RunDirectory.TIMELINE))) {
+        try (TimelineWriter timeline = TimelineWriter.create(draft.file(TimelineFile.NAME))) {
           found.timeline().forEach(timeline::log);
         }
         ViolationFile.write(

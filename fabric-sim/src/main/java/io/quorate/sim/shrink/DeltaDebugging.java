@@ -33,6 +33,11 @@ record DeltaDebugging<T>(
     }
   }
 
+  /** Removes single elements, for a list whose chunks have been tried already. */
+  void singly(ShrinkSearch search) {
+    without(1, search, ShrinkSearch::acceptIfFailing);
+  }
+
   /** Removes only large chunks, which takes few runs however many elements there are. */
   void roughly(ShrinkSearch search, Acceptance acceptance) {
     int chunk = elements.apply(search.best()).size();
@@ -45,14 +50,26 @@ record DeltaDebugging<T>(
   /** Tries to remove each chunk, last first. */
   private boolean without(int chunk, ShrinkSearch search, Acceptance acceptance) {
     boolean fewer = false;
-    for (int end = elements.apply(search.best()).size();
-        end > 0 && !search.isOver();
-        end -= chunk) {
-      List<T> rest = new ArrayList<>(elements.apply(search.best()));
-      rest.subList(Math.max(0, end - chunk), end).clear();
-      Scenario candidate = keeping.apply(search.best(), rest);
-      fewer |= candidate != null && acceptance.accept(search, candidate);
+    int end = elements.apply(search.best()).size();
+    while (end > 0) {
+      Scenario from = search.best();
+      List<T> all = elements.apply(from);
+      int last = end;
+      int removed =
+          search.acceptFirst(
+              Math.ceilDiv(end, chunk),
+              index -> keeping.apply(from, without(all, last - index * chunk, chunk)),
+              acceptance);
+      fewer |= removed >= 0;
+      end = removed < 0 ? 0 : end - (removed + 1) * chunk;
     }
     return fewer;
+  }
+
+  /** A removal may have taken further elements along, so the chunk may lie beyond the list. */
+  private static <T> List<T> without(List<T> all, int end, int chunk) {
+    List<T> rest = new ArrayList<>(all);
+    rest.subList(Math.clamp(end - chunk, 0, all.size()), Math.min(end, all.size())).clear();
+    return rest;
   }
 }

@@ -26,7 +26,7 @@ public final class FaultsNeeded {
   public static NeededFaults by(Scenario scenario, RunResult result, Budget budget) {
     ShrinkSearch search =
         new ShrinkSearch(
-            Shrinker.simulator(result, budget),
+            Shrinker.simulator(scenario, result, budget),
             Failure.of(result).orElseThrow(),
             scenario,
             result,

@@ -45,16 +45,16 @@ final class FewerRequests {
   /** Removes two requests that cancel each other, such as a lock and its unlock. */
   void removePair() {
     List<ListedRequest> all = of(search.best());
+    List<Scenario> candidates = new ArrayList<>();
     for (int second = 1; second < all.size() && all.size() <= PAIRS_AMONG; second++) {
       for (int first = 0; first < second; first++) {
         List<ListedRequest> rest = new ArrayList<>(all);
         rest.remove(second);
         rest.remove(first);
-        if (search.acceptIfFailing(with(search.best(), rest))) {
-          return;
-        }
+        candidates.add(with(search.best(), rest));
       }
     }
+    search.acceptFirstFailing(candidates);
   }
 
   /** Gives all requests to one client, or else those of one client to another. */

@@ -70,10 +70,17 @@ final class ListShrinker {
     FewerFaults.removal(search).in(search, acceptance);
     lower(SmallerLimits.windows(search.best()));
     lower(SmallerLimits.others(search.best()));
+    FewerRequests requests = new FewerRequests(search, acceptance);
+    if (requests() > LONG_LIST) {
+      simplify(requests); // This makes the many runs that follow cheaper.
+    }
     FewerRequests.REMOVAL.in(search, acceptance);
     FewerMarks.REMOVAL.in(search, ShrinkSearch::acceptIfFailing);
-    FewerRequests requests = new FewerRequests(search, acceptance);
     requests.removePair();
+    simplify(requests);
+  }
+
+  private void simplify(FewerRequests requests) {
     requests.mergeClients();
     IdleTime.close(search);
     SmallerFabric.NODES.in(search, ShrinkSearch::acceptIfFailing);

@@ -6,7 +6,6 @@ import io.quorate.fabric.run.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Variants of a scenario that measure how reliably it fails: other seeds, and longer election
@@ -66,9 +65,11 @@ final class Perturbations {
   }
 
   /** The scenario with {@code count} unused seeds. */
-  static Stream<Scenario> manySeeds(Scenario scenario, int count) {
+  static List<Scenario> manySeeds(Scenario scenario, int count) {
     long first = scenario.seed() + 1_000;
-    return LongStream.range(first, first + count).mapToObj(seed -> reseeded(scenario, seed));
+    return LongStream.range(first, first + count)
+        .mapToObj(seed -> reseeded(scenario, seed))
+        .toList();
   }
 
   static Scenario reseeded(Scenario now, long seed) {

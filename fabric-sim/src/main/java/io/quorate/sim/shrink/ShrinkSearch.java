@@ -7,10 +7,13 @@ import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RequestList;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +31,7 @@ final class ShrinkSearch {
   /** A run counts once for so many events, so that a limit on runs also limits the work. */
   private static final int EVENTS_PER_RUN = 10_000;
 
-  private final Function<Scenario, RunResult> run;
+  private final Runner runner;
   private final Failure failure;
   private final int runsMax;
   private final Budget time;
@@ -59,14 +62,17 @@ final class ShrinkSearch {
   /** The runs so far, with long ones counted several times. */
   private long spent;
 
+  /** True once the clock has changed the course of the search. */
+  private boolean isHurried;
+
   ShrinkSearch(
-      Function<Scenario, RunResult> run,
+      Runner runner,
       Failure failure,
       Scenario original,
       RunResult result,
       int runsMax,
       Budget time) {
-    this.run = run;
+    this.runner = runner;
     this.failure = failure;
     this.isDisturbed = Disturbances.areIn(original.faults());
     this.best = Disturbed.without(original);
@@ -125,7 +131,10 @@ final class ShrinkSearch {
 
   private int failureCount() {
     if (failureCount < 0) {
-      failureCount = (int) perturbations.of(best).stream().filter(this::fails).count();
+      List<Scenario> all = perturbations.of(best);
+      try (var _ = expect(all)) {
+        failureCount = (int) all.stream().filter(this::fails).count();
+      }
     }
     return failureCount;
   }
@@ -157,13 +166,68 @@ final class ShrinkSearch {
 
   /** True once only the reserve for measuring the result is left. */
   boolean isOver() {
-    return spent >= runsMax - Perturbations.MANY
-        || leftNs() <= time.timeNs() / LAST_PART
-        || time.cancelled().getAsBoolean();
+    return isSpent() || leftNs() <= time.timeNs() / LAST_PART || time.cancelled().getAsBoolean();
+  }
+
+  private boolean isSpent() {
+    return spent >= runsMax - Perturbations.MANY;
   }
 
   boolean isHalfOver() {
-    return isOver() || spent >= runsMax / 2 || leftNs() <= time.timeNs() / 2;
+    if (isOver() || spent >= runsMax / 2) {
+      return true;
+    }
+    isHurried |= leftNs() <= time.timeNs() / 2;
+    return isHurried;
+  }
+
+  Shrunk.End end() {
+    if (time.cancelled().getAsBoolean()) {
+      return Shrunk.End.INTERRUPTED;
+    }
+    if (isHurried || (isOver() && !isSpent())) {
+      return Shrunk.End.OUT_OF_TIME;
+    }
+    return isSpent() ? Shrunk.End.OUT_OF_RUNS : Shrunk.End.FINISHED;
+  }
+
+  /** Announces those of the scenarios that have not been run. */
+  private Runner.Expected expect(List<Scenario> next) {
+    return runner.expect(
+        runner.lookahead() == 1 || isOver()
+            ? List.of()
+            : next.stream().filter(each -> !tried.containsKey(each)).map(this::whole).toList());
+  }
+
+  /**
+   * Offers candidates in their order until one is accepted, and returns its index, or -1.
+   *
+   * @param candidates gives null for one that is invalid; may be asked for more than are offered
+   */
+  int acceptFirst(
+      int count, IntFunction<@Nullable Scenario> candidates, DeltaDebugging.Acceptance acceptance) {
+    NavigableMap<Integer, Scenario> next = new TreeMap<>();
+    int made = 0;
+    while (!isOver() && (made < count || !next.isEmpty())) {
+      for (; made < count && next.size() < runner.lookahead(); made++) {
+        Scenario candidate = candidates.apply(made);
+        if (candidate != null) {
+          next.put(made, candidate);
+        }
+      }
+      Map.Entry<Integer, Scenario> first = next.pollFirstEntry();
+      try (var _ = expect(List.copyOf(next.values()))) {
+        if (first != null && acceptance.accept(this, first.getValue())) {
+          return first.getKey();
+        }
+      }
+    }
+    return -1;
+  }
+
+  /** Accepts the first candidate that fails. */
+  boolean acceptFirstFailing(List<Scenario> candidates) {
+    return acceptFirst(candidates.size(), candidates::get, ShrinkSearch::acceptIfFailing) >= 0;
   }
 
   private long leftNs() {
@@ -172,9 +236,16 @@ final class ShrinkSearch {
 
   /** Measures the best scenario with as many perturbations as there is time for. */
   Odds odds() {
+    List<Scenario> all = perturbations.of(best);
+    try (var _ = expect(all)) {
+      return oddsAmong(all);
+    }
+  }
+
+  private Odds oddsAmong(List<Scenario> all) {
     int failing = 0;
     int asked = 0;
-    for (Scenario each : perturbations.of(best)) {
+    for (Scenario each : all) {
       Boolean known = tried.get(each);
       if (known == null && (leftNs() == 0 || time.cancelled().getAsBoolean())) {
         continue;
@@ -195,12 +266,14 @@ final class ShrinkSearch {
 
   /** Accepts the candidate with its own seed, or else with another. */
   boolean acceptWithAnySeed(Scenario candidate) {
-    return acceptIfFailing(candidate) || acceptIfAnySeedFails(candidate);
+    List<Scenario> all = new ArrayList<>(perturbations.plain(candidate));
+    all.addFirst(candidate);
+    return candidate.equals(best) || acceptFirstFailing(all);
   }
 
   /** Accepts the candidate with the first seed that fails. */
   boolean acceptIfAnySeedFails(Scenario candidate) {
-    return perturbations.plain(candidate).stream().anyMatch(this::acceptIfFailing);
+    return acceptFirstFailing(perturbations.plain(candidate));
   }
 
   /**
@@ -234,9 +307,15 @@ final class ShrinkSearch {
     if (candidate.equals(best)) {
       return false;
     }
+    List<Scenario> all = perturbations.of(candidate);
+    try (var _ = expect(all)) {
+      return acceptAmong(all, least);
+    }
+  }
+
+  private boolean acceptAmong(List<Scenario> all, int least) {
     Scenario chosen = null;
     RunResult outcome = null;
-    List<Scenario> all = perturbations.of(candidate);
     int failing = 0;
     for (int i = 0; i < all.size() && failing + all.size() - i >= least; i++) {
       if (i == PASSES_TO_REJECT && failing == 0) {
@@ -287,7 +366,7 @@ final class ShrinkSearch {
     runs++;
     RunResult outcome = null;
     try {
-      outcome = run.apply(whole(scenario));
+      outcome = runner.run(whole(scenario));
     } catch (RuntimeException | AssertionError unfit) {
       // An invalid candidate, or one on which a user's model throws, must not hide the failure.
     }
@@ -295,6 +374,7 @@ final class ShrinkSearch {
     spent += Math.max(1, Math.ceilDiv(events, EVENTS_PER_RUN));
     boolean failed = outcome != null && failure.isIn(outcome);
     tried.put(scenario, failed);
+    runner.progressed(runs, Size.of(smallest, smallestResult));
     return failed ? outcome : null;
   }
 }

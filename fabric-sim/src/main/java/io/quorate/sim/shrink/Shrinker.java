@@ -1,6 +1,7 @@
 package io.quorate.sim.shrink;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -13,7 +14,6 @@ import io.quorate.fabric.run.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -66,21 +66,16 @@ public final class Shrinker {
    * time limit ends the search.
    *
    * @param result the failed run of {@code original}
-   * @param run runs a scenario on the calling thread; see {@link #simulator}
+   * @param run see {@link #simulator}
    * @param runsMax the limit on runs; one of more than 10,000 events counts as several
    * @param time the time limit; may be cancelled
    * @throws IllegalArgumentException if the original did not fail
    */
   public static Shrunk shrink(
-      Scenario original,
-      RunResult result,
-      Function<Scenario, RunResult> run,
-      int runsMax,
-      Budget time) {
+      Scenario original, RunResult result, Runner run, int runsMax, Budget time) {
     Failure failure =
         Failure.of(result).orElseThrow(() -> new IllegalArgumentException("the run did not fail"));
-    if (original.application() instanceof RealServer server
-        && failure.invariant().equals(Invariant.SERVER_DOES_NOT_HANG.name())) {
+    if (original.application() instanceof RealServer server && isAHang(original, result)) {
       // Each run that hangs costs a whole step timeout. So the search uses a short one, and the
       // full one confirms the result.
       Shrunk hasty =
@@ -92,44 +87,55 @@ public final class Shrinker {
               runsMax,
               time);
       Scenario found = hasty.scenario().with(server);
-      RunResult confirmed = run.apply(found);
+      RunResult confirmed = run.run(found);
       if (failure.isIn(confirmed)) {
-        return new Shrunk(
-            found, confirmed, failure, hasty.odds(), hasty.runs(), hasty.isFinished());
+        return new Shrunk(found, confirmed, failure, hasty.odds(), hasty.runs(), hasty.end());
       }
     }
     return search(original, result, failure, run, runsMax, time);
   }
 
+  /** True if the run failed because a real server did not finish a step in time. */
+  public static boolean isAHang(Scenario scenario, RunResult result) {
+    return scenario.application() instanceof RealServer
+        && breaksFirst(result, Invariant.SERVER_DOES_NOT_HANG);
+  }
+
+  private static boolean breaksFirst(RunResult result, Invariant invariant) {
+    return !result.violations().isEmpty()
+        && result.violations().getFirst().invariant().equals(invariant.name());
+  }
+
   private static Shrunk search(
-      Scenario original,
-      RunResult result,
-      Failure failure,
-      Function<Scenario, RunResult> run,
-      int runsMax,
-      Budget time) {
+      Scenario original, RunResult result, Failure failure, Runner run, int runsMax, Budget time) {
     ShrinkSearch search = new ShrinkSearch(run, failure, original, result, runsMax, time);
     new Shrinker(search).shrink();
-    boolean isFinished = !search.isOver();
+    Shrunk.End end = search.end();
     search.useFreshSeeds();
     Odds odds = search.odds();
     return new Shrunk(
-        search.whole(search.best()), search.result(), failure, odds, search.runs(), isFinished);
+        search.whole(search.best()), search.result(), failure, odds, search.runs(), end);
   }
 
   /**
-   * Runs scenarios as {@code quorate run} does. If the original broke an invariant, runs skip the
-   * history check and stop at about twice the time of that violation.
+   * Runs scenarios as {@code quorate run} does, but only as far as the original's failure can show.
+   * A run for a wrong or missing reply ends with its last answer. If the original broke an
+   * invariant, runs skip the history check and stop at about twice the time of that violation. The
+   * runner is thread-safe.
    *
    * @param result of the original run
-   * @param budget for the check of a history
+   * @param budget for the check of a history, which is counted {@linkplain #inSteps in steps}
    */
-  public static Function<Scenario, RunResult> simulator(RunResult result, Budget budget) {
+  public static Runner simulator(Scenario original, RunResult result, Budget budget) {
     if (result.violations().isEmpty()) {
-      return scenario -> Run.execute(scenario, Outputs.NONE, Progress.NONE, budget);
+      return scenario -> Run.untilAnswered(scenario, inSteps(budget), Long.MAX_VALUE);
     }
     long endNs = 2 * result.violations().getFirst().timeNs() + LATER_NS;
-    return scenario -> Run.execute(scenario, Outputs.NONE, Progress.NONE, NOT_CHECKED, endNs);
+    // A timer may call a service after the last answer.
+    return breaksFirst(result, Invariant.SERVICE_ANSWERS)
+            && !OwnService.isTimed(original.application())
+        ? scenario -> Run.untilAnswered(scenario, NOT_CHECKED, endNs)
+        : scenario -> Run.execute(scenario, Outputs.NONE, Progress.NONE, NOT_CHECKED, endNs);
   }
 
   /** About the same budget, but in steps of the checker, so a busy machine gets as far. */
@@ -160,6 +166,7 @@ public final class Shrinker {
     makeReliable();
     search.returnToSmallest();
     FewerFrames.name(search);
+    search.dropDisturbances();
     finish();
     search.returnToSmallest();
     if (search.dropDisturbances()) {
@@ -173,6 +180,7 @@ public final class Shrinker {
     times.tryShortRuns();
     removal.in(search, ShrinkSearch::acceptIfFailing);
     times.endWithTheFailure();
+    SmallerFabric.dropSpareHosts(search);
   }
 
   /** A run that fails with many seeds tends to survive the removal of more faults and requests. */
@@ -208,7 +216,7 @@ public final class Shrinker {
     do {
       before = search.best();
       removal.in(search, ShrinkSearch::acceptIfFailing);
-      FewerRequests.REMOVAL.in(search, ShrinkSearch::acceptIfFailing);
+      FewerRequests.REMOVAL.singly(search);
     } while (!search.best().equals(before));
     listed.list();
   }
@@ -219,8 +227,8 @@ public final class Shrinker {
     while (fewer && search.best().faults().faults().size() > FEW_FAULTS && !search.isOver()) {
       fewer =
           withoutOne(search.best())
-              .flatMap(each -> Perturbations.manySeeds(each, SEEDS_MAX))
-              .anyMatch(search::acceptIfFailing);
+              .anyMatch(
+                  each -> search.acceptFirstFailing(Perturbations.manySeeds(each, SEEDS_MAX)));
     }
   }
 

@@ -24,13 +24,29 @@ import java.util.stream.IntStream;
  * @param failure the property that both it and the original break
  * @param odds how reliably it fails
  * @param runs how many runs the search took
- * @param isFinished false if the budget ended the search
+ * @param end why the search ended
  */
 public record Shrunk(
-    Scenario scenario, RunResult result, Failure failure, Odds odds, int runs, boolean isFinished) {
+    Scenario scenario, RunResult result, Failure failure, Odds odds, int runs, End end) {
+
+  public enum End {
+    FINISHED,
+    OUT_OF_RUNS,
+    OUT_OF_TIME,
+    INTERRUPTED;
+
+    /** True if the search has the same result on every machine. */
+    public boolean isRepeatable() {
+      return this == FINISHED || this == OUT_OF_RUNS;
+    }
+  }
 
   /** A longer list of requests is left to the scenario file. */
   private static final int REQUESTS_SHOWN = 10;
+
+  public boolean isFinished() {
+    return end == End.FINISHED;
+  }
 
   /** A line of figures, then one line for each fault and, if they are few, each request. */
   public String describe() {

@@ -8,6 +8,7 @@ import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** Shortens a run and rounds its times. */
 final class SimplerTimes {
@@ -33,17 +34,23 @@ final class SimplerTimes {
   }
 
   /**
-   * Tries doubling durations, since the time of a wrong answer is unknown. Runs that break an
-   * invariant stop there anyway.
+   * Tries doubling durations, since the time of a wrong answer is unknown, first without the
+   * faults. Runs that break an invariant stop there anyway.
    */
   void tryShortRuns() {
     if (search.result().violations().isEmpty()) {
-      long wholeNs = search.best().durationNs();
-      long triedNs = Math.max(MS, wholeNs / FIRST_SHARE);
-      while (triedNs < wholeNs && !search.acceptWithAnySeed(lasting(triedNs))) {
-        triedNs *= 2;
-      }
+      Scenario faulty = search.best();
+      var _ =
+          search.acceptFirstFailing(beginnings(faulty.with(FaultSchedule.NONE)))
+              || search.acceptFirstFailing(beginnings(faulty));
     }
+  }
+
+  private static List<Scenario> beginnings(Scenario whole) {
+    long wholeNs = whole.durationNs();
+    return LongStream.iterate(Math.max(MS, wholeNs / FIRST_SHARE), ns -> ns < wholeNs, ns -> 2 * ns)
+        .mapToObj(ns -> lasting(whole, ns))
+        .toList();
   }
 
   /** Heals soon after the violation. */

@@ -6,6 +6,9 @@ import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.sim.nemesis.Coverage;
 import io.quorate.sim.nemesis.Nemesis;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * Replaces a long schedule of aimed faults by a single tactic that fails in the same way. Removing
@@ -29,15 +32,34 @@ final class SingleTactics {
             && original.faults().faults().stream()
                 .anyMatch(each -> each.fault() instanceof Fault.Messages);
     Coverage coverage = new Coverage();
-    int failures = 0;
-    for (int i = 1; isAimed && i <= SEEDS_MAX && failures < FAILURES; i++) {
-      if (faults(search.best()) <= FEW_FAULTS || search.isHalfOver()) {
+    // Each is steered by those before it, so none may be made twice.
+    List<Scenario> aimed = new ArrayList<>();
+    IntFunction<Scenario> numbered =
+        index -> {
+          while (aimed.size() <= index) {
+            long seed = original.seed() + aimed.size() + 1;
+            Scenario calm = Perturbations.reseeded(original.with(FaultSchedule.NONE), seed);
+            aimed.add(Disturbed.without(Nemesis.aim(calm, 1, coverage)));
+          }
+          return aimed.get(index);
+        };
+    int next = 0;
+    for (int failures = 0; isAimed && failures < FAILURES; failures++) {
+      int faults = faults(search.best());
+      int from = next;
+      int found =
+          search.acceptFirst(
+              faults <= FEW_FAULTS ? 0 : SEEDS_MAX - from,
+              index ->
+                  search.isHalfOver() || faults(numbered.apply(from + index)) >= faults
+                      ? null
+                      : numbered.apply(from + index),
+              (_, each) -> !search.isHalfOver() && search.acceptIfFailing(each));
+      if (found < 0) {
         return;
       }
-      Scenario calm =
-          Perturbations.reseeded(original.with(FaultSchedule.NONE), original.seed() + i);
-      Scenario aimed = Disturbed.without(Nemesis.aim(calm, 1, coverage));
-      failures += faults(aimed) < faults(search.best()) && search.acceptIfFailing(aimed) ? 1 : 0;
+      next += found + 1;
+      FewerFaults.removal(search).in(search, ShrinkSearch::acceptIfFailing);
     }
   }
 

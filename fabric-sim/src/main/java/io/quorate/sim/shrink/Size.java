@@ -5,7 +5,7 @@ import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 
 /** How much of a failed run its reader has to understand. */
-record Size(int faults, long requests, long durationNs) {
+public record Size(int faults, long requests, long durationNs) {
 
   /** A fault is as hard to follow as this many requests. */
   private static final int FAULT_WEIGHT = 5;

@@ -37,6 +37,15 @@ final class SmallerFabric {
 
   private SmallerFabric() {}
 
+  /** Makes all later runs cheaper, if the failure allows. */
+  static void dropSpareHosts(ShrinkSearch search) {
+    Fabric fewer = FewerHosts.of(search.best().fabric());
+    Scenario candidate = fewer.equals(search.best().fabric()) ? null : of(search.best(), fewer);
+    if (candidate != null) {
+      search.acceptWithAnySeed(candidate);
+    }
+  }
+
   private static List<String> names(Fabric fabric) {
     return Stream.concat(
             fabric.switches().stream().map(Switch::name), fabric.hosts().stream().map(Host::name))
@@ -76,7 +85,7 @@ final class SmallerFabric {
     return of(from, fabric(old, services, stays));
   }
 
-  private static Fabric fabric(Fabric old, List<Tenant> services, Predicate<String> stays) {
+  static Fabric fabric(Fabric old, List<Tenant> services, Predicate<String> stays) {
     return old.withNetwork(
         services,
         old.switches().stream()
@@ -94,9 +103,7 @@ final class SmallerFabric {
   /** Validates the scenario by writing and reading its files; null if they are refused. */
   private static @Nullable Scenario of(Scenario from, Fabric smaller) {
     try {
-      Fabric fabric =
-          FabricFile.parse(file("fabric", FabricFile.write(smaller)))
-              .withCode(smaller.ownProtocol(), smaller.ownService());
+      Fabric fabric = asInItsFile(smaller);
       List<String> nodes = names(fabric);
       List<TimedFault> faults =
           from.faults().faults().stream().map(each -> keeping(each, nodes)).toList();
@@ -111,6 +118,12 @@ final class SmallerFabric {
     } catch (BadFile unfit) {
       return null;
     }
+  }
+
+  /** The fabric that a saved run will have, whose ports and addresses are numbered anew. */
+  static Fabric asInItsFile(Fabric fabric) {
+    return FabricFile.parse(file("fabric", FabricFile.write(fabric)))
+        .withCode(fabric.ownProtocol(), fabric.ownService());
   }
 
   private static TextFile file(String name, String text) {

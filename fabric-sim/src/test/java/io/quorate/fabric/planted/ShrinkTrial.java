@@ -54,7 +54,7 @@ public final class ShrinkTrial implements BiFunction<String, Long, List<String>>
         Shrinker.shrink(
             scenario,
             result,
-            Shrinker.simulator(result, BUDGET),
+            Shrinker.simulator(scenario, result, BUDGET),
             Integer.getInteger(ShrunkBug.RUNS, Shrinker.RUNS_MAX),
             Budget.of(time).withClock(clock));
     Scenario small = shrunk.scenario();

@@ -12,6 +12,7 @@ import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
+import io.quorate.fabric.trace.TimelineFile;
 import io.quorate.fabric.trace.TimelineReader;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.paxos.machine.KeyValueMachine;
@@ -62,6 +63,7 @@ class NodeRunTest {
 
   private RunResult record(Scenario scenario) {
     try (RunDirectory draft = RunDirectory.create(directory.resolve("run"), scenario)) {
+      draft.capture(Long.MAX_VALUE);
       RunResult result = run(scenario, draft.outputs());
       draft.finish(result);
       return result;
@@ -71,7 +73,7 @@ class NodeRunTest {
   /** The events of the recorded run in a span of milliseconds. */
   private List<TraceEvent> events(TraceEvent.Kind kind, long fromMs, long toMs) {
     List<TraceEvent> events = new ArrayList<>();
-    TimelineReader.read(directory.resolve("run").resolve(RunDirectory.TIMELINE), events::add);
+    TimelineReader.read(TimelineFile.in(directory.resolve("run")), events::add);
     events.removeIf(
         each -> each.kind() != kind || each.timeNs() < fromMs * MS || each.timeNs() >= toMs * MS);
     return events;

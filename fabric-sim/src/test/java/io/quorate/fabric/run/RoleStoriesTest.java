@@ -132,7 +132,7 @@ final class RoleStoriesTest {
         Shrinker.shrink(
             story.scenario(),
             result,
-            Shrinker.simulator(result, Budget.unlimitedTime()),
+            Shrinker.simulator(story.scenario(), result, Budget.unlimitedTime()),
             100,
             Budget.unlimitedTime());
     assertThat(Disturbances.others(shrunk.scenario().faults()))

@@ -40,8 +40,7 @@ class RunDirectoryTest {
           "slots.txt",
           "summary.json",
           "summary.txt",
-          "timeline.jsonl",
-          "trace.pcapng");
+          "timeline.jsonl.gz");
 
   @TempDir private Path directory;
 

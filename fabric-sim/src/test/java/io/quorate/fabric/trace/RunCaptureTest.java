@@ -47,6 +47,7 @@ class RunCaptureTest {
             5,
             200_000_000);
     try (RunDirectory draft = RunDirectory.create(directory.resolve("run"), scenario)) {
+      draft.capture(Long.MAX_VALUE);
       RunResult result =
           Run.execute(scenario, draft.outputs(), Progress.NONE, Budget.unlimitedTime());
       draft.finish(result);

@@ -23,7 +23,6 @@ import io.quorate.fixture.Seeds;
 import io.quorate.spi.TextService;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,8 +75,8 @@ final class ShrinkerPitfallsTest {
     return Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.unlimitedTime(), 45 * MS);
   }
 
-  private static Shrunk shrunk(Scenario failed, Function<Scenario, RunResult> run, int runs) {
-    return Shrinker.shrink(failed, run.apply(failed), run, runs, Budget.unlimitedTime());
+  private static Shrunk shrunk(Scenario failed, Runner run, int runs) {
+    return Shrinker.shrink(failed, run.run(failed), run, runs, Budget.unlimitedTime());
   }
 
   private static List<String> texts(Shrunk shrunk) {
@@ -112,8 +111,7 @@ final class ShrinkerPitfallsTest {
   void disturbancesStayOnlyIfTheFailureNeedsThem() {
     Scenario failed = Disturbed.of(shrunk(FAILED, ShrinkerPitfallsTest::run, 300).scenario());
     RunResult fine = run(FewerRequests.with(FAILED, List.of()));
-    Function<Scenario, RunResult> onlyDisturbed =
-        each -> Disturbances.areIn(each.faults()) ? run(each) : fine;
+    Runner onlyDisturbed = each -> Disturbances.areIn(each.faults()) ? run(each) : fine;
 
     Shrunk without = shrunk(failed, ShrinkerPitfallsTest::run, Shrinker.RUNS_MAX);
     Shrunk with = shrunk(failed, onlyDisturbed, Shrinker.RUNS_MAX);
@@ -136,7 +134,7 @@ final class ShrinkerPitfallsTest {
 
   @Test
   void anExceptionFromACandidateDoesNotHideTheFailure() {
-    Function<Scenario, RunResult> fragile =
+    Runner fragile =
         scenario -> {
           if (!scenario.equals(FAILED)) {
             throw new IllegalStateException("the model did not expect this history");
@@ -151,7 +149,7 @@ final class ShrinkerPitfallsTest {
   void aLongerRunThatFailsMoreOftenIsNotTheResult() {
     RunResult failed = run(FAILED);
     RunResult fine = run(FewerRequests.with(FAILED, List.of()));
-    Function<Scenario, RunResult> byLength =
+    Runner byLength =
         each -> each.equals(FAILED) || each.durationNs() > FAILED.durationNs() ? failed : fine;
 
     assertThat(shrunk(FAILED, byLength, Shrinker.RUNS_MAX).scenario()).isEqualTo(FAILED);
@@ -171,8 +169,7 @@ final class ShrinkerPitfallsTest {
             Seeds.first(
                 "a request is sent again",
                 seed -> run(losing.apply(seed)).count(Figure.RETRIES) > 0));
-    Function<Scenario, RunResult> retrying =
-        each -> run(each).count(Figure.RETRIES) > 0 ? failed : fine;
+    Runner retrying = each -> run(each).count(Figure.RETRIES) > 0 ? failed : fine;
     ShrinkSearch search =
         new ShrinkSearch(
             retrying,

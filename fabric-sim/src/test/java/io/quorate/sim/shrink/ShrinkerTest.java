@@ -19,7 +19,6 @@ import io.quorate.fixture.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +45,7 @@ class ShrinkerTest {
 
   private static Shrunk shrunk(int runs) {
     RunResult result = run(FAILED);
-    Function<Scenario, RunResult> simulator = Shrinker.simulator(result, BUDGET);
+    Runner simulator = Shrinker.simulator(FAILED, result, BUDGET);
     return Shrinker.shrink(FAILED, result, simulator, runs, Budget.unlimitedTime());
   }
 

@@ -5,6 +5,7 @@ import io.quorate.base.text.Printable;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.campaign.Shrinking;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.cause.SavedRun;
@@ -25,7 +26,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Saves, shrinks and reports a failed run. */
@@ -33,18 +35,17 @@ final class FailedRun {
   private static final int STORY_SENTENCES = 12;
   private static final int FAULTS_SHOWN = 20;
 
-  /** About half a minute of simulation. A count gives the same result on every machine. */
-  private static final long SHRINKING_EVENTS_MAX = 50_000_000;
+  private static final long PROGRESS_NS = Duration.ofSeconds(5).toNanos();
 
-  private static final long PROGRESS_EVENTS = SHRINKING_EVENTS_MAX / 5;
+  /** Each of a trial's two saved runs has at most so much capture. */
+  private static final long CAPTURE_BYTES_MAX = 8 << 20;
 
   private final TrialSettings<?> trial;
   private final SavedRuns saved;
   private final Scenario scenario;
   private final Budget budget;
   private final FirstException thrown = new FirstException();
-  private long runs;
-  private long events;
+  private long shownNs;
 
   FailedRun(TrialSettings<?> trial, SavedRuns saved, Scenario scenario, Budget budget) {
     this.trial = trial;
@@ -65,16 +66,6 @@ final class FailedRun {
         Delete that directory to try other seeds.\
         """
             .formatted(trial.name, place, problem(result), story(place)));
-  }
-
-  private RunResult counted(RunResult run) {
-    long before = events;
-    events += run.count(Figure.EVENTS);
-    runs++;
-    if (events / PROGRESS_EVENTS > before / PROGRESS_EVENTS) {
-      System.err.println(trial.name + ": still shrinking, after " + runs + " runs");
-    }
-    return run;
   }
 
   /** Reports a new failure, followed by its shrunk form. */
@@ -106,27 +97,48 @@ final class FailedRun {
     }
     // Print the failure now, in case the user interrupts shrinking.
     System.err.println(original);
+    try (Shrinking shrinking = new Shrinking(trial.jobs, this::showProgress)) {
+      AssertionError error = shrunk(original, shrink(result, shrinking));
+      if (shrinking.isInterrupted()) {
+        System.err.println(error.getMessage()); // The test runner will not get to report it.
+      }
+      return error;
+    }
+  }
+
+  private Shrunk shrink(RunResult result, Shrinking shrinking) {
     Duration time = trial.shrinking;
-    Budget checks = time == null ? Shrinker.inSteps(budget) : budget;
-    Function<Scenario, RunResult> simulator = Shrinker.simulator(result, checks);
-    Shrunk shrunk =
-        Shrinker.shrink(
-            scenario,
-            result,
-            each -> counted(simulator.apply(each)),
-            time == null ? Shrinker.RUNS_DEFAULT : Shrinker.RUNS_MAX,
-            time == null
-                ? Budget.of(Duration.ofNanos(SHRINKING_EVENTS_MAX)).withClock(() -> events)
-                : Budget.of(time));
+    shownNs = System.nanoTime();
+    return shrinking.shrink(
+        scenario,
+        result,
+        budget,
+        time == null ? Shrinker.RUNS_DEFAULT : Shrinker.RUNS_MAX,
+        Budget.of(Objects.requireNonNullElse(time, Shrinking.TIME_DEFAULT)));
+  }
+
+  private void showProgress(Supplier<String> line) {
+    if (System.nanoTime() - shownNs >= PROGRESS_NS) {
+      shownNs = System.nanoTime();
+      System.err.println(trial.name + ": " + line.get());
+    }
+  }
+
+  private AssertionError shrunk(String original, Shrunk shrunk) {
     Path smaller = saved.place(scenario.seed(), SavedRuns.SHRUNK);
     RunResult left = keep(shrunk.scenario(), smaller);
-    if (shrunk.isFinished() || time == null) {
-      FaultsNeeded.saveIn(smaller, shrunk.scenario(), left, checks);
+    if (shrunk.end().isRepeatable()) {
+      FaultsNeeded.saveIn(smaller, shrunk.scenario(), left, budget);
     }
     String limit =
-        time == null
-            ? "\nShrinking ran out of runs; shrinking(Duration) limits its time instead."
-            : "\nShrinking ran out of time; shrinking(Duration) gives it more.";
+        switch (shrunk.end()) {
+          case FINISHED -> "";
+          case OUT_OF_RUNS ->
+              "\nShrinking ran out of runs; shrinking(Duration) limits its time instead.";
+          case OUT_OF_TIME -> "\nShrinking ran out of time; shrinking(Duration) gives it more.";
+          case INTERRUPTED ->
+              "\nShrinking was interrupted; quorate shrink can go on from that run.";
+        };
     return error(
         """
         %s
@@ -134,12 +146,7 @@ final class FailedRun {
         saved in %s.%s
         %s\
         """
-            .formatted(
-                original,
-                describe(shrunk),
-                smaller,
-                shrunk.isFinished() ? "" : limit,
-                story(smaller)));
+            .formatted(original, describe(shrunk), smaller, limit, story(smaller)));
   }
 
   /** Writes the run's page, and returns its cause and the page's path. */
@@ -188,6 +195,7 @@ final class FailedRun {
   private RunResult keep(Scenario run, Path place) {
     saved.remove(place);
     try (RunDirectory directory = RunDirectory.create(place, run)) {
+      directory.capture(CAPTURE_BYTES_MAX);
       RunResult result = Run.execute(run, directory.outputs(), Progress.NONE, budget);
       directory.finish(result);
       saved.sign(place, scenario.seed());

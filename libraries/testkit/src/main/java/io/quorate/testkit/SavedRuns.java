@@ -5,8 +5,8 @@ import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.file.BadFile;
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.run.OtherVersionsRun;
-import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.trace.TimelineFile;
 import io.quorate.fabric.trace.TimelineReader;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import io.quorate.testkit.origin.TestMethod;
@@ -108,7 +108,7 @@ final class SavedRuns {
   static void writeTextTimeline(Path run) {
     List<String> lines = new ArrayList<>();
     TimelineReader.read(
-        run.resolve(RunDirectory.TIMELINE),
+        TimelineFile.in(run),
         event -> {
           if (!FRAMES.contains(event.kind())) {
             String node = event.node().isEmpty() ? "" : event.node() + " ";

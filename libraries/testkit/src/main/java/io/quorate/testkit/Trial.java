@@ -24,6 +24,7 @@ import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.switchprogram.GroupInvariant;
 import io.quorate.fabric.switchprogram.ProtocolCode;
 import io.quorate.paxos.Configuration;
+import io.quorate.sim.shrink.FewerHosts;
 import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
@@ -63,6 +64,9 @@ public final class Trial extends TrialSettings<Trial> {
 
   /** A shorter trial may miss a feature by chance. */
   private static final int RUNS_FOR_FEATURES = 20;
+
+  /** Further hosts on a switch mostly test Quorate, and not the user's code. */
+  private static final int WHOLE_FABRIC_ONE_IN = 4;
 
   private @Nullable Supplier<? extends TextService> copies;
   private @Nullable Supplier<? extends OrderingProtocol> protocol;
@@ -356,16 +360,27 @@ public final class Trial extends TrialSettings<Trial> {
                   fabric, Workload.DEFAULT, Disturbances.addTo(written), seed, endNs, application);
     } else if (faults && protocol != null && givenRequests.isEmpty()) {
       FabricScenarios limited =
-          new FabricScenarios(fabric, Workload.DEFAULT, longestNs, application);
-      FabricScenarios campaign = isLongestRunGiven ? limited : limited.withTimeForElections();
-      drawn = seed -> allowed(campaign.apply(seed));
+          new FabricScenarios(fabric, Workload.DEFAULT, longestNs, application)
+              .narrowed(fabrics(), this::allowed);
+      drawn = isLongestRunGiven ? limited : limited.withTimeForElections();
     } else {
       // A service sees only the order of requests, and aimed faults would miss with given ones.
-      drawn = seed -> allowed(Knobs.drawn(fabric, Workload.DEFAULT, seed, longestNs, application));
+      LongFunction<Fabric> fabrics = fabrics();
+      drawn =
+          seed ->
+              allowed(
+                  Knobs.drawn(fabrics.apply(seed), Workload.DEFAULT, seed, longestNs, application));
     }
     return givenRequests.isEmpty()
         ? drawn
         : seed -> GivenRequests.spread(givenRequests, drawn.apply(seed));
+  }
+
+  /** A real server's time goes into its two processes, whatever the fabric. */
+  private LongFunction<Fabric> fabrics() {
+    Fabric whole = fabric;
+    Fabric small = server == null ? FewerHosts.of(whole) : whole;
+    return seed -> seed % WHOLE_FABRIC_ONE_IN == 0 ? whole : small;
   }
 
   private Scenario allowed(Scenario drawn) {

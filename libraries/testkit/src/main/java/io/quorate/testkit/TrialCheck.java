@@ -91,9 +91,9 @@ final class TrialCheck {
       }
       first = scenarios.apply(seeds.first());
       tryOut(first);
-      int jobs = Runtime.getRuntime().availableProcessors();
       report =
-          Soak.observed(scenarios, seeds, jobs, BUDGET, _ -> watch.progressed(), this::observe);
+          Soak.observed(
+              scenarios, seeds, trial.jobs, BUDGET, _ -> watch.progressed(), this::observe);
     }
     knossos.requireNoDispute(trial.name);
     if (report.failure() != null) {
@@ -146,6 +146,11 @@ final class TrialCheck {
       RealServerRuns.requireAnswers(first.fabric(), Workload.DEFAULT, server);
     } else {
       firstResult = withSeed(first, () -> DeterminismCheck.check(first));
+      if (firstResult.outcome() == RunResult.Outcome.VIOLATION) {
+        observe(first, firstResult);
+        knossos.requireNoDispute(trial.name);
+        throw withSeed(first, failed(first)::found);
+      }
     }
   }
 

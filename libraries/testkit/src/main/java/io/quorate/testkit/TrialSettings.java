@@ -1,5 +1,6 @@
 package io.quorate.testkit;
 
+import io.quorate.fabric.campaign.Soak;
 import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.run.Scenario;
@@ -40,7 +41,9 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
   Duration longestRun = Duration.ofSeconds(4);
   boolean isLongestRunGiven;
 
-  /** Null if shrinking is limited by its runs. */
+  int jobs = Math.min(Runtime.getRuntime().availableProcessors(), Soak.JOBS_MAX);
+
+  /** Null for the default limits. */
   @Nullable Duration shrinking;
 
   Path directory = Path.of("runs");
@@ -102,6 +105,20 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
     return self();
   }
 
+  /**
+   * Sets how many runs are made at a time; the default is one for each processor. Choose 1 if your
+   * code cannot run on several threads, or if your tests already run in parallel. The reported
+   * failure is the same for any number.
+   */
+  public T jobs(int count) {
+    if (count < 1 || count > Soak.JOBS_MAX) {
+      throw new IllegalArgumentException(
+          "a trial has 1 to %s jobs, not %s".formatted(Soak.JOBS_MAX, count));
+    }
+    jobs = count;
+    return self();
+  }
+
   /** Sets the first of the runs' consecutive seeds; the default is 1. */
   public T seed(long first) {
     firstSeed = first;
@@ -151,8 +168,9 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
   }
 
   /**
-   * Limits the real time for shrinking a failed run; zero turns shrinking off. By default the
-   * search is limited to 5,000 runs instead, and so has the same result on every machine.
+   * Limits the real time for shrinking a failed run; zero turns shrinking off. The default is two
+   * minutes or 5,000 runs. A search that the time does not end has the same result on every
+   * machine.
    */
   public T shrinking(Duration time) {
     shrinking = time;

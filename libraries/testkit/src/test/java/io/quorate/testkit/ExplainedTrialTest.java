@@ -8,6 +8,7 @@ import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.cause.ViolationFile;
+import io.quorate.fixture.Timelines;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.spi.Step;
@@ -121,7 +122,7 @@ final class ExplainedTrialTest {
     assertThatThrownBy(quick(Trial.protocol(Fragile::new)).faults(faults)::check)
         .hasMessageContaining("0.050001 s: S2 receives 2 bytes from S1 (held back by a fault)");
 
-    assertThat(Files.readAllLines(runs.resolve("case-1/timeline.jsonl")))
+    assertThat(Timelines.text(runs.resolve("case-1")).lines())
         .filteredOn(line -> line.contains("\"text\":\"1 bytes") && !line.contains("\"send\""))
         .singleElement(STRING)
         .contains("\"drop\"", "dropped by a fault");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.view.RunPage;
+import io.quorate.fixture.Timelines;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.testkit.example.Raft;
@@ -65,7 +66,7 @@ final class ExplorationTest {
     RunPage.write(
         opened, Cause.of(opened), runs.resolve("view.html"), RunPage.ANYWHERE, RunPage.EVENTS_MAX);
     assertThat(runs.resolve("view.html")).isNotEmptyFile();
-    assertThat(run.resolve("timeline.jsonl")).content().contains("VIOLATION consistent");
+    assertThat(Timelines.text(run)).contains("VIOLATION consistent");
   }
 
   @Tag("slow")

@@ -19,6 +19,7 @@ import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fixture.Timelines;
 import io.quorate.node.FrozenQueryMachine;
 import io.quorate.node.Stamp;
 import io.quorate.node.StampedStateMachine;
@@ -222,9 +223,7 @@ class NodeTrialTest {
     assertThat(
             failure(trial(Forgetful::new).named("hurried").seed(7).shrinking(Duration.ofNanos(1))))
         .hasMessageContaining("Shrinking ran out of time");
-    assertThat(runs.resolve(name + "-7-shrunk/timeline.jsonl"))
-        .content()
-        .contains("restored the snapshot");
+    assertThat(Timelines.text(runs.resolve(name + "-7-shrunk"))).contains("restored the snapshot");
     assertThat(runs.resolve(name + "-7-shrunk/timeline.txt"))
         .content()
         .contains("restored the snapshot");
@@ -394,7 +393,7 @@ class NodeTrialTest {
     Budget unlimited = Budget.unlimitedTime();
     RunResult result = Run.execute(saved, Outputs.NONE, Progress.NONE, unlimited);
     Shrunk shrunk =
-        Shrinker.shrink(saved, result, Shrinker.simulator(result, unlimited), 70, unlimited);
+        Shrinker.shrink(saved, result, Shrinker.simulator(saved, result, unlimited), 70, unlimited);
     assertThat(shrunk.scenario().faults().faults())
         .map(TimedFault::fault)
         .containsExactly(new Fault.DiskLost("S1"), new Fault.DiskLost("S2"));

@@ -9,6 +9,7 @@ import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.tally.SwitchTally;
+import io.quorate.fabric.trace.TimelineFile;
 import io.quorate.ovs.host.DhcpClients;
 import io.quorate.ovs.host.KernelProber;
 import io.quorate.ovs.host.Listeners;
@@ -113,7 +114,7 @@ public final class LiveNetwork {
             player.play(faults, originNs, durationNs, _ -> false);
           });
       List<History> marks = List.of(MergedHistory.of(List.of(), player.marks(), originNs));
-      new LiveTimeline(directory.resolve(LiveTimeline.FILE), live.fabric(), null, marks, originNs)
+      new LiveTimeline(directory.resolve(TimelineFile.NAME), live.fabric(), null, marks, originNs)
           .close();
       List<SwitchTally> counted = counters.writeFlows(directory);
       Files.copy(

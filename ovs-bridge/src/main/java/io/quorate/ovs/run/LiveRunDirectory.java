@@ -40,7 +40,7 @@ import java.util.function.UnaryOperator;
  *   faults.yaml      the fault schedule
  *   history.edn, history.jsonl    as a simulated run's; history-2.edn of a further group
  *   requests.csv     the times of each request
- *   timeline.jsonl   messages, deliveries and elections from inputs/, with requests and faults
+ *   timeline.jsonl.gz  messages, deliveries and elections from inputs/, with requests and faults
  *   clients/         the same, as each client host recorded it
  *   hosts/           what each service host received
  *   inputs/          what each replica was driven with, since the fabric was up

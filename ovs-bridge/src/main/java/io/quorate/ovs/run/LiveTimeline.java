@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveTimeline implements TraceLog, AutoCloseable {
 
-  static final String FILE = "timeline.jsonl";
-
   /** A value of an attached client can be a whole datagram. */
   private static final int TEXT_CHARS_MAX = 2_000;
 

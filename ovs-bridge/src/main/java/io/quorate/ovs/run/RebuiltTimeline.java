@@ -9,6 +9,7 @@ import io.quorate.check.history.MalformedHistory;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.tally.SlotLog;
+import io.quorate.fabric.trace.TimelineFile;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.function.Consumer;
 
-/** The timeline of a live run whose directory has recordings but no {@code timeline.jsonl}. */
+/** The timeline of a live run whose directory has recordings but no timeline. */
 public final class RebuiltTimeline {
 
   private RebuiltTimeline() {}
@@ -53,7 +54,7 @@ public final class RebuiltTimeline {
     try {
       Path folder = Files.createTempDirectory("quorate-timeline");
       try {
-        Path file = folder.resolve(LiveTimeline.FILE);
+        Path file = folder.resolve(TimelineFile.NAME);
         try (LiveTimeline timeline =
             new LiveTimeline(file, fabric, workload, histories, originNs)) {
           var _ =

@@ -19,6 +19,7 @@ import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.scenario.LongWaits;
 import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.fabric.trace.TimelineFile;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.hosts.driver.HostEvent;
 import io.quorate.hosts.supervision.HostStatus;
@@ -209,7 +210,7 @@ public final class RunEnding {
           Line.counted(cut, "log")
               + " ended early or had to be deleted; the switches' logs say why");
     }
-    Path file = directory.resolve(LiveTimeline.FILE);
+    Path file = directory.resolve(TimelineFile.NAME);
     try (LiveTimeline timeline = new LiveTimeline(file, fabric, recordedBy, estimates, originNs)) {
       services.forEach(each -> timeline.addHostEvents(each.said().notes().events()));
       BreachLog log = new BreachLog(timeline);

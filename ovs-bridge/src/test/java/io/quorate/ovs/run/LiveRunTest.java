@@ -13,6 +13,7 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fixture.Timelines;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortKind;
@@ -68,8 +69,7 @@ public final class LiveRunTest {
       assertThat(hosts(result).hosts()).hasSize(9);
       assertThat(hosts(result).givenUp()).isEmpty();
       assertThat(hosts(result).packets()).isGreaterThan(10);
-      assertThat(standing.lastRun().resolve(LiveTimeline.FILE))
-          .content()
+      assertThat(Timelines.text(standing.lastRun()))
           .contains("\"text\":\"leads\"", "\"text\":\"ACCEPT\",\"sent\":", "\"kind\":\"reply\"")
           .contains("\"text\":\"REPLY\",\"sent\":")
           .contains("\"text\":\"delivered: executed\",\"request\":\"c1.0 1\"");

@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a run failed. An event is named by its position among the events of {@code timeline.jsonl},
- * counted from 0.
+ * Why a run failed. An event is named by its position among the events of the timeline, counted
+ * from 0.
  *
  * @param summary at most three sentences: the rule, the faults that the failure needs, and the step
  *     at which the run went wrong

@@ -14,6 +14,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.report.RunOutcome;
+import io.quorate.fabric.trace.TimelineFile;
 import io.quorate.fabric.trace.TimelineReader;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.verdict.DeclaredModels;
@@ -46,7 +47,6 @@ public final class SavedRun {
     }
   }
 
-  private static final String TIMELINE = "timeline.jsonl";
   private static final String FABRIC = "fabric.yaml";
   private static final String SUMMARY = "summary.json";
   private static final String LIVE = "live.json";
@@ -70,9 +70,8 @@ public final class SavedRun {
 
   /** Reads everything but the timeline. */
   public static SavedRun open(Path directory) {
-    if (Stream.of(SUMMARY, LIVE, TIMELINE, HISTORY)
-        .map(directory::resolve)
-        .noneMatch(Files::exists)) {
+    if (Stream.of(SUMMARY, LIVE, HISTORY).map(directory::resolve).noneMatch(Files::exists)
+        && !Files.exists(TimelineFile.in(directory))) {
       throw BadFile.whole(
           directory.toString(),
           Files.exists(directory) ? "is not a run directory" : "no such directory",
@@ -219,14 +218,14 @@ public final class SavedRun {
   }
 
   public boolean hasTimeline() {
-    return has(TIMELINE);
+    return Files.isRegularFile(TimelineFile.in(directory));
   }
 
   /** Reads the timeline, if there is one, and passes each event with its position. */
   public void forEachEvent(ObjIntConsumer<TraceEvent> action) {
     if (hasTimeline()) {
       int[] position = {0};
-      TimelineReader.read(file(TIMELINE), event -> action.accept(event, position[0]++));
+      TimelineReader.read(TimelineFile.in(directory), event -> action.accept(event, position[0]++));
     }
   }
 }

@@ -48,7 +48,7 @@
  *       The slot is -1 if there is none.
  *   <li>{@code history}, {@code operations}: the name of a history's file, and ids of operations in
  *       that history.
- *   <li>{@code events}: line numbers in {@code timeline.jsonl}, counted from 0.
+ *   <li>{@code events}: line numbers in the timeline, counted from 0.
  *   <li>{@code key-steps}, {@code story}: sentences, each with {@code time-ns}, {@code text} and
  *       {@code events}. The story has every step.
  * </ul>

@@ -70,6 +70,9 @@ public final class PcapngWriter implements AutoCloseable {
       ByteBuffer.allocate(BUFFER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private int interfaceCount;
   private int blockStart;
+  private long flushedBytes;
+  private long bytesMax = Long.MAX_VALUE;
+  private String lastComment = "";
 
   /**
    * Begins a capture.
@@ -97,6 +100,17 @@ public final class PcapngWriter implements AutoCloseable {
     OutputStream out = UncheckedIo.get(() -> Files.newOutputStream(PrivatePaths.createFile(file)));
     PrivatePaths.giveToCaller(file);
     return new PcapngWriter(out, comment);
+  }
+
+  /** Leaves out the frames after the one that reaches this size, which gets the comment. */
+  public void limit(long bytes, String comment) {
+    bytesMax = bytes;
+    lastComment = comment;
+  }
+
+  /** True once frames are left out. */
+  public boolean isFull() {
+    return flushedBytes + buffer.position() >= bytesMax;
   }
 
   /**
@@ -143,11 +157,17 @@ public final class PcapngWriter implements AutoCloseable {
     if (frame.length > FRAME_BYTES_MAX) {
       throw new IllegalArgumentException("frame of " + frame.length + " bytes");
     }
+    if (isFull()) {
+      return;
+    }
     beginPacket(port, timeNs, frame.length);
     buffer.put(frame);
     pad();
     if (!comment.isEmpty()) {
       option(OPTION_COMMENT, comment);
+    }
+    if (isFull()) {
+      option(OPTION_COMMENT, lastComment);
     }
     buffer.putShort((short) EPB_FLAGS).putShort((short) 4).putInt(direction.flags);
     endOptions();
@@ -247,6 +267,7 @@ public final class PcapngWriter implements AutoCloseable {
 
   public void flush() {
     UncheckedIo.run(() -> out.write(buffer.array(), 0, buffer.position()));
+    flushedBytes += buffer.position();
     buffer.clear();
   }
 

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** A recorded timeline, {@code timeline.jsonl}, shown on a terminal. */
+/** A recorded timeline, shown on a terminal. */
 public final class Timeline {
 
   /** Up to so many events are kept in memory, which saves a second reading of the file. */

@@ -2,7 +2,6 @@ package io.quorate.fabric.trace;
 
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.file.BadFile;
-import io.quorate.base.file.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -19,7 +18,7 @@ import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 
-/** Reads {@code timeline.jsonl} back, an event at a time. */
+/** Reads a {@link TimelineFile} back, an event at a time. */
 public final class TimelineReader {
 
   /** Maximum line length; typical lines have a few hundred characters. */
@@ -54,7 +53,7 @@ public final class TimelineReader {
    */
   static void read(Path file, TimelineFilter wanted, Consumer<TraceEvent> events) {
     TimelineReader reader = new TimelineReader(file.toString());
-    try (BufferedReader lines = TextFile.lines(file)) {
+    try (BufferedReader lines = TimelineFile.lines(file)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         reader.lineNumber++;
         if (!line.isBlank() && !isPlainlyOutside(line, wanted)) {

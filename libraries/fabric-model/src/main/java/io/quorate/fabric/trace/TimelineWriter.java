@@ -7,14 +7,12 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
- * Writes a timeline as JSON lines, {@code timeline.jsonl}: an event a line, in the order of time.
- * docs/test/trace.md gives the fields. Every method that writes throws {@link UncheckedIOException}
- * when writing fails. For use by one thread.
+ * Writes a timeline as JSON lines: an event a line, in the order of time. docs/test/trace.md gives
+ * the fields. Every method that writes throws {@link UncheckedIOException} when writing fails. For
+ * use by one thread.
  */
 public final class TimelineWriter implements TraceLog, AutoCloseable {
 
@@ -84,8 +82,7 @@ public final class TimelineWriter implements TraceLog, AutoCloseable {
    * @throws UncheckedIOException when it exists or cannot be created
    */
   public static TimelineWriter create(Path file) {
-    return UncheckedIo.get(
-        () -> new TimelineWriter(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW), true));
+    return UncheckedIo.get(() -> new TimelineWriter(TimelineFile.create(file), true));
   }
 
   @Override

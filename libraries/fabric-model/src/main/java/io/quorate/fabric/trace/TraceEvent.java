@@ -98,7 +98,7 @@ public record TraceEvent(
 
     private final String word = name().toLowerCase(Locale.ROOT);
 
-    /** The word in {@code timeline.jsonl}: the name in lower case. */
+    /** The word in a timeline: the name in lower case. */
     public String word() {
       return word;
     }

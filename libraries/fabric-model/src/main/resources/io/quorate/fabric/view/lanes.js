@@ -246,7 +246,7 @@ export function showLegibly() {
 export function addLanes() {
   if (!lanes().length && !timeline.leftOut) {
     const why = run.live && run.plain ? 'A live network does not record its frames.' : 'The timeline of this run has no events at its nodes.';
-    emptyPanel('tracks', 'Lanes', run.hasTimeline ? why : 'This run has no timeline.jsonl, so its messages cannot be shown.');
+    emptyPanel('tracks', 'Lanes', run.hasTimeline ? why : 'This run has no timeline, so its messages cannot be shown.');
     return;
   }
   axis.sources.push(() => shown().map((event) => time[event]), () => shown().map((event) => sent[event]));
