@@ -20,8 +20,10 @@ public record WholeCommand(List<String> words, int exitCode, String expected) {
   /** The shell counts the processor time of all threads and children, the launcher's included. */
   private static final String TIMED = "TIMEFORMAT='%R %U %S'; time \"$@\" >output 2>&1";
 
-  /** Seconds on the clock, and on all processors together. */
-  public record Times(double wallS, double processorS) {}
+  /**
+   * Seconds on the clock and on all processors together, and what the command printed and wrote.
+   */
+  public record Times(double wallS, double processorS, String output, long bytes) {}
 
   /** Has a checkout build its program and this command's startup cache, which is done only once. */
   public void prepare(Path checkout) {
@@ -61,6 +63,10 @@ public record WholeCommand(List<String> words, int exitCode, String expected) {
         Stream.of(times.replace(',', '.').split(" ", -1))
             .mapToDouble(Double::parseDouble)
             .toArray();
-    return new Times(seconds[0], seconds[1] + seconds[2]);
+    try (Stream<Path> files = Files.walk(directory)) {
+      long bytes =
+          files.filter(Files::isRegularFile).mapToLong(each -> each.toFile().length()).sum();
+      return new Times(seconds[0], seconds[1] + seconds[2], output, bytes);
+    }
   }
 }

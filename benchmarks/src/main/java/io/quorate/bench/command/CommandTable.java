@@ -27,7 +27,7 @@ public final class CommandTable {
       List.of("demo", "run", "soak", "small", "etcd", "register", "keys", "keys-json", "keys-text");
 
   private static final String RUN =
-      "run fabrics/wan-three.yaml --faults faults/leader-dies.yaml --duration 4s --out runs/leader";
+      "run fabrics/wan-three.yaml --faults faults/leader-dies.yaml --duration 5s --out runs/leader";
   private static final String SOAK = "soak fabrics/wan-three.yaml --seeds 0..200";
   private static final String HEALTHY = "invariants +all held\\s+history +linearizable";
 

@@ -1,27 +1,48 @@
 package io.quorate.bench.command;
 
-import io.quorate.bench.EmptyProgram;
+import io.quorate.base.disk.FileTrees;
+import io.quorate.bench.Rows;
 import io.quorate.bench.Samples;
 import io.quorate.bench.WholeCommand;
 import io.quorate.spi.Step;
 import io.quorate.spi.TextService;
 import io.quorate.testkit.Trial;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Times the README's trial of 50 runs in a new JVM, with and without the options that the starter
- * POM gives to tests. Assertions are on, as under Maven. Maven's own time is not included.
+ * Times what a user waits for: the README's trial, which passes, and the {@link PlantedTrials},
+ * until they report their failure and until they have shrunk and explained it. Each round begins
+ * with another seed. With {@code bench.beside}, two checkouts take turns at going first.
  */
 public final class TrialTable {
+
+  private static final String README = "readme";
+
+  /** Odd, so that the rounds begin with small and with whole fabrics. */
+  private static final long SEEDS_APART = 100_001;
+
+  private static final String[] PASSED = {"wall time, s", "processor time, s", "answers", "faults"};
+  private static final String[] FAILED = {
+    "story: wall time, s", "processor time, s", "failure: wall time, s", "processor time, s",
+    "runs", "faults left", "requests left", "files, MB"
+  };
+
+  /** The columns of {@link #FAILED} that are times. */
+  private static final int TIMES = 4;
+
+  private record Side(String name, TrialProgram program, Samples passed, Samples failed) {}
+
+  private final List<Side> sides = new ArrayList<>();
+  private int turns;
 
   private TrialTable() {}
 
@@ -35,45 +56,138 @@ public final class TrialTable {
       return Long.toString(last);
     }
 
+    /** The argument is the first seed. */
     public static void main(String[] args) {
-      Trial.service(Tickets::new)
-          .on("wan-three")
-          .runs(50)
-          .requests(_ -> "next")
-          .model(0L, (last, _) -> new Step<>(last + 1, Long.toString(last + 1)))
-          .check();
+      System.out.println(
+          Trial.service(Tickets::new)
+              .on("wan-three")
+              .seed(Long.parseLong(args[0]))
+              .runs(50)
+              .requests(_ -> "next")
+              .model(0L, (last, _) -> new Step<>(last + 1, Long.toString(last + 1)))
+              .check());
     }
   }
 
-  /** The argument is the number of rounds. */
+  /** Arguments: the number of rounds, and "all" or the names of rows with commas between them. */
   public static void main(String[] args) throws IOException {
-    Path pom = Path.of(System.getProperty("quorate.root", ""), "examples/starter/pom.xml");
-    Matcher line = Pattern.compile("<argLine>(.*)</argLine>").matcher(Files.readString(pom));
-    if (!line.find()) {
-      throw new IllegalStateException(pom + " has no argLine");
+    List<String> rows =
+        Rows.chosen(
+            args[1], Stream.concat(Stream.of(README), PlantedTrials.names().stream()).toList());
+    TrialTable table = new TrialTable();
+    Path folder = Files.createTempDirectory("quorate-trials");
+    try {
+      table.add("this checkout", System.getProperty("quorate.root", ""), folder.resolve("ours"));
+      String beside = System.getProperty("bench.beside");
+      if (beside != null) {
+        table.add(beside, beside, folder.resolve("other"));
+      }
+      for (int round = 0; round < Integer.parseInt(args[0]); round++) {
+        for (String row : rows) {
+          table.measure(row, 1 + round * SEEDS_APART);
+        }
+        table.turns = round + 1;
+      }
+      table.print();
+    } finally {
+      FileTrees.delete(folder);
     }
-    Samples samples = new Samples();
-    Samples.repeat(
-        args[0],
-        () -> {
-          measure(samples, "the starter's", List.of(line.group(1).split(" ", -1)));
-          measure(samples, "Java's defaults", List.of());
-        });
-    samples.print(1, "options", "wall time, s", "processor time, s", "in empty Java programs");
   }
 
-  private static void measure(Samples samples, String row, List<String> options) {
-    List<String> words = new ArrayList<>(options);
-    words.addAll(List.of("-ea", "-cp", classPath(), Tickets.class.getName()));
-    double emptyS = EmptyProgram.wallS();
-    WholeCommand.Times times = new WholeCommand(words, 0, "").timeProgram(EmptyProgram.JAVA);
-    samples.add(row, times.wallS(), times.processorS(), times.wallS() / emptyS);
+  private void add(String name, String checkout, Path folder) {
+    sides.add(
+        new Side(name, TrialProgram.of(Path.of(checkout), folder), new Samples(), new Samples()));
   }
 
-  /** A command runs in another directory. */
-  private static String classPath() {
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-        .map(entry -> Path.of(entry).toAbsolutePath().toString())
-        .collect(Collectors.joining(File.pathSeparator));
+  private void measure(String row, long seed) {
+    for (Side side : turns++ % 2 == 0 ? sides : sides.reversed()) {
+      System.err.print(side.name + ", from seed " + seed + ", ");
+      if (row.equals(README)) {
+        side.passed.add(row, passing(side.program.run(Tickets.class, "50 runs", "" + seed)));
+      } else {
+        side.failed.add(
+            row,
+            failing(side.program.run(PlantedTrials.class, "Broken rule", row, "" + seed), seed));
+      }
+    }
+  }
+
+  private static double[] passing(WholeCommand.Times run) {
+    MatchResult totals = find(run, "([\\d,]+) requests answered, ([\\d,]+) faults");
+    return new double[] {run.wallS(), run.processorS(), number(totals, 1), number(totals, 2)};
+  }
+
+  private static double[] failing(WholeCommand.Times run, long firstSeed) {
+    MatchResult reported = find(run, "reported after (\\d+) ms, and (\\d+) ms");
+    MatchResult left = find(run, "Shrunk to (no|\\d+) faults?, (\\d+) request");
+    return new double[] {
+      run.wallS(),
+      run.processorS(),
+      number(reported, 1) / 1e3,
+      number(reported, 2) / 1e3,
+      number(find(run, "failed with seed (\\d+)"), 1) - firstSeed + 1,
+      number(left, 1),
+      number(left, 2),
+      run.bytes() / 1e6
+    };
+  }
+
+  private static MatchResult find(WholeCommand.Times run, String pattern) {
+    return Pattern.compile(pattern).matcher(run.output()).results().findFirst().orElseThrow();
+  }
+
+  private static double number(MatchResult found, int group) {
+    return Double.parseDouble(found.group(group).replace(",", "").replace("no", "0"));
+  }
+
+  private void print() {
+    for (Side side : sides) {
+      print(side.name, side.passed, PASSED);
+      print(side.name, side.failed, FAILED);
+    }
+    if (sides.size() == 2) {
+      printRatios(sides.getFirst().passed, sides.getLast().passed, PASSED, PASSED.length);
+      printRatios(sides.getFirst().failed, sides.getLast().failed, FAILED, TIMES);
+    }
+  }
+
+  private static void print(String name, Samples samples, String[] columns) {
+    if (!samples.rows().isEmpty()) {
+      System.out.println();
+      samples.print(1, Stream.concat(Stream.of(name), Stream.of(columns)).toArray(String[]::new));
+    }
+  }
+
+  private static void printRatios(Samples ours, Samples others, String[] names, int columns) {
+    if (ours.rows().isEmpty()) {
+      return;
+    }
+    System.out.printf(
+        "%n| ratio | %s |%n| --- |%s%n",
+        String.join(" | ", List.of(names).subList(0, columns)), " ---: |".repeat(columns));
+    for (String row : ours.rows()) {
+      printRow(
+          row,
+          IntStream.range(0, columns)
+              .mapToObj(i -> ours.series(row, i).ratioTo(others.series(row, i))));
+    }
+    printRow(
+        "geometric mean",
+        IntStream.range(0, columns).mapToObj(i -> geometricMean(ours, others, i)));
+  }
+
+  private static String geometricMean(Samples ours, Samples others, int column) {
+    double meanLog =
+        ours.rows().stream()
+            .flatMap(
+                row -> ours.series(row, column).over(others.series(row, column)).values().stream())
+            .mapToDouble(Math::log)
+            .average()
+            .orElseThrow();
+    return String.format(Locale.ROOT, "%.2f", Math.exp(meanLog));
+  }
+
+  private static void printRow(String name, Stream<String> cells) {
+    System.out.println("| " + name + " | " + String.join(" | ", cells.toList()) + " |");
   }
 }
