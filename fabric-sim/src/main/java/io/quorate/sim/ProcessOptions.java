@@ -34,6 +34,18 @@ public record ProcessOptions(boolean sharesFrames, boolean hasKey, Kernels kerne
     return new ProcessOptions(place % 2 == 0, place >= 6, kernels);
   }
 
+  /** The fast path tests no code of a user's service, so only one seed in eight pays for it. */
+  public static ProcessOptions forUsersService(long seed) {
+    Kernels kernels =
+        switch (Math.floorMod(seed, 16)) {
+          case 4 -> Kernels.ALL;
+          case 12 -> Kernels.ABOUT_HALF;
+          default -> Kernels.NONE;
+        };
+    ProcessOptions usual = of(seed);
+    return new ProcessOptions(usual.sharesFrames, usual.hasKey, kernels);
+  }
+
   /** {@code own} is the generator of one switch. */
   boolean mayLoadProgram(SeededRandom own) {
     return kernels == Kernels.ALL || (kernels == Kernels.ABOUT_HALF && own.nextBoolean());

@@ -192,8 +192,11 @@ final class RunContext {
 
   /** The drawn options of processes are about Paxos. */
   private ProcessOptions processOptions() {
-    return isPlain() || protocol != null
-        ? ProcessOptions.PLAIN
+    if (isPlain() || protocol != null) {
+      return ProcessOptions.PLAIN;
+    }
+    return scenario.application() instanceof OwnService
+        ? ProcessOptions.forUsersService(scenario.seed())
         : ProcessOptions.of(scenario.seed());
   }
 

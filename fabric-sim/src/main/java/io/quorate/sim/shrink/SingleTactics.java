@@ -59,7 +59,6 @@ final class SingleTactics {
         return;
       }
       next += found + 1;
-      FewerFaults.removal(search).in(search, ShrinkSearch::acceptIfFailing);
     }
   }
 
