@@ -61,7 +61,7 @@ final class CaptureOptionTest {
     Path timeline = run("cut", "--json").resolve("timeline.jsonl.gz");
     byte[] whole = Files.readAllBytes(timeline);
     Files.write(timeline, Arrays.copyOf(whole, whole.length / 2));
-    Invocation trace = Invocation.of("trace", timeline.getParent());
+    Invocation trace = Invocation.of("trace", temp.resolve("cut"));
 
     assertThat(trace.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(trace.err()).contains("timeline.jsonl.gz: cannot be read").hasLineCount(1);

@@ -23,14 +23,15 @@ import java.util.stream.Stream;
  */
 public final class PlantedTrials {
 
-  static final List<String> SERVICES = List.of("seats", "lock", "wrapping", "full-queue");
+  private static final String RAFT = "raft-";
+  private static final List<String> SERVICES = List.of("seats", "lock", "wrapping", "full-queue");
 
   private PlantedTrials() {}
 
   static List<String> names() {
     Stream<String> rafts =
         Stream.of(Mistake.values())
-            .map(each -> "raft-" + each.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            .map(each -> RAFT + each.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     return Stream.concat(SERVICES.stream(), rafts).toList();
   }
 
@@ -73,7 +74,9 @@ public final class PlantedTrials {
               .model(0L, (last, _) -> new Step<>(last + 1, Long.toString(last + 1)));
       case "full-queue" -> Trial.service(FullQueue::new);
       default -> {
-        Mistake mistake = Mistake.values()[names().indexOf(name) - SERVICES.size()];
+        Mistake mistake =
+            Mistake.valueOf(
+                name.substring(RAFT.length()).replace('-', '_').toUpperCase(Locale.ROOT));
         yield Trial.protocol(() -> new Raft(mistake));
       }
     };

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,9 +59,10 @@ final class TrialCostTest {
           TextService service = skippingAfter(4);
           return request -> {
             most.accumulateAndGet(inside.incrementAndGet(), Math::max);
-            Thread.yield();
+            String reply = service.answer(request);
+            LockSupport.parkNanos(50_000);
             inside.decrementAndGet();
-            return service.answer(request);
+            return reply;
           };
         });
 
