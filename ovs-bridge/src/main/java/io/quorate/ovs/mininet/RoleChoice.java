@@ -26,7 +26,7 @@ public final class RoleChoice<H extends RoleChoice.Placed> {
   /** The order in which switches and hosts are preferred. */
   public static final Comparator<String> BY_NAME = Mininet.BY_NAME;
 
-  /** In a network up to this size, every switch runs a replica. */
+  /** In a network up to this size, every switch runs a replica, but only three of four. */
   private static final int SMALL_SWITCHES = 5;
 
   /** In a larger one these do: each costs a process, and the network needs the processors. */
@@ -53,6 +53,9 @@ public final class RoleChoice<H extends RoleChoice.Placed> {
   private final List<H> hosts;
   private final RoleOptions options;
   private final List<String> voters;
+
+  /** The one of four switches that runs no replica; otherwise empty. */
+  private String spared = "";
 
   /** {@code ends} are all interfaces of the hosts, and {@code hosts} has one of each, by name. */
   public RoleChoice(
@@ -148,7 +151,24 @@ public final class RoleChoice<H extends RoleChoice.Placed> {
     if (chosen.isEmpty()) {
       throw new TopologyException("no switch is left to run a replica; name some with --switches");
     }
-    return chosen;
+    if (chosen.size() == VOTERS + 1) {
+      spared = spare(chosen, ends); // A fourth voter would tolerate no further fault.
+    }
+    return chosen.stream().filter(each -> !each.equals(spared)).toList();
+  }
+
+  /** A switch without hosts, or else a client's, who then outlasts the crash of any replica. */
+  private String spare(List<String> four, List<? extends Placed> ends) {
+    List<String> serving = named(options.hosts()).stream().map(Placed::switchName).toList();
+    List<String> others = four.stream().filter(each -> !each.equals(options.leader())).toList();
+    return Stream.of(
+            others.reversed().stream().filter(each -> hostsOn(ends, List.of(each)) == 0),
+            named(options.clients()).stream().map(Placed::switchName),
+            others.stream())
+        .flatMap(each -> each)
+        .filter(each -> others.contains(each) && !serving.contains(each))
+        .findFirst()
+        .orElse(others.getLast());
   }
 
   // ---------------------------------------------------------------- hosts
@@ -191,7 +211,11 @@ public final class RoleChoice<H extends RoleChoice.Placed> {
       return atIngress;
     }
     List<H> nearestFirst =
-        Stream.of(free(this::isAtReplica), free(this::isOnSegment), free(_ -> true))
+        Stream.of(
+                free(each -> !spared.isEmpty() && each.switchName().equals(spared)),
+                free(this::isAtReplica),
+                free(this::isOnSegment),
+                free(_ -> true))
             .flatMap(List::stream)
             .distinct()
             .toList();
