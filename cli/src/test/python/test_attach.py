@@ -271,15 +271,6 @@ class InAScript(Case):
         self.assertNotRegex(run.verdict.summary, r"history +linearizable\n(?!  The run failed all the same)")
         self.assertIn("no majority answered request", run.verdict.violations[0])
 
-    def test_the_kernel_leaves_overlapping_requests_to_batches(self):
-        shares = []
-        for clients in 1, 64:
-            workload = f"kv:clients={clients},timeout=10s"
-            result = command("attach", "--mininet", "--workload", workload, "--duration", "3s", "--out", clients)
-            self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
-            shares.append(int(re.search(r"the kernel ordered (\d+)%", result.stdout)[1]))
-        self.assertTrue(shares[0] > 50 > shares[1], shares)
-
     def test_pcap4j(self) -> None:
         with quorate.attach(self.net, raw_port="pcap4j") as run:
             run.ask("h1", "me 1 put x 5", attempts=60)

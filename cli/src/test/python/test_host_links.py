@@ -89,7 +89,6 @@ class Order(Network):
         shell("tc filter add dev s3-eth1 parent 5: u32 match u32 0 0 classid 5:1")
         summary = " ".join(self.finish(attach, 3).split())
         self.assertIn("the run was ended, because the link h3-s3 now has a filter", summary)
-        self.assertIn(" fast path ", summary)
 
     def test_the_steering_is_restored(self) -> None:
         nodes = self.network(LinearTopo(3)).get("h2", "s2", "h3")

@@ -58,6 +58,21 @@ class Guest(Typing):
         for sender in "h1", "h3":
             self.assertIn("Running", self.prompt(f"{sender} jobs"))
 
+    def slow_paths(self):
+        """Packet-outs, and frames that the kernel's datapath has passed up."""
+        packet_outs = self.type("ovs-appctl coverage/read-counter ofproto_packet_out")
+        return int(packet_outs), int(re.search(r"missed:(\d+)", self.type("ovs-appctl dpctl/show"))[1])
+
+    def test_a_request_needs_no_packet_out_and_no_upcall(self):
+        self.mininet(f"{block('run/attach.md', 'sudo mn').strip()} {SHAPED}")
+        before = self.slow_paths()
+        summary = self.show("quorate attach --mininet --duration 600s --workload kv:clients=1,requests=1000,think=0ms")
+        added = [now - then for now, then in zip(self.slow_paths(), before)]
+        print("packet-outs and upcalls:", added)
+        self.assert_fine(summary)
+        self.assertNotIn("go through the switches", summary)
+        self.assertLess(max(added), 500)  # The start has some, and so has each new flow of the datapath.
+
     def assert_survives_faults(self):
         summary = self.show(block("run/attach.md", "until Ctrl-C").splitlines()[1])
         self.assert_fine(summary)

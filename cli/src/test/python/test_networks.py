@@ -294,7 +294,7 @@ class Roles(Network):
         self.network(topo)
         fault = self.faults("at: 200ms, link-down: s1-s2, for: 300ms")
         self.verdict("--switches s1,s2,s3,s4 --clients h1 --hosts h2,h3 " + fault, "1s")
-        self.verdict("--cache --fast-path")
+        self.verdict("--through-switches")
 
 
 class Paths(Network):

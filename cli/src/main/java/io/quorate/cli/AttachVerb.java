@@ -19,7 +19,6 @@ import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.PlayableFaults;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.LaunchOptions;
-import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.paxos.Durability;
 import java.nio.file.Path;
@@ -76,18 +75,16 @@ final class AttachVerb implements Callable<Integer>, Checkable {
   private boolean durable;
 
   @Option(
-      names = "--cache",
+      names = "--through-switches",
       description =
-          "Forward the replicas' frames with an XDP program on the ports between the switches."
-              + " Default: the switches forward them.")
-  private boolean cache;
+          "Send every frame through Open vSwitch, so that captures, mirrors and counters see all."
+              + " Default: most go past it, which is faster.")
+  private boolean throughSwitches;
 
   @Option(
       names = "--fast-path",
       negatable = true,
-      description =
-          "Let a BPF program order the requests and choose the replies. Default: where the kernel"
-              + " allows it, unless you give --no-fast-path.")
+      description = "Has no effect, like --no-fast-path.")
   private @Nullable Boolean fastPath;
 
   @Option(
@@ -182,10 +179,6 @@ final class AttachVerb implements Callable<Integer>, Checkable {
     long electionNs = roles.electionNs();
     RoleOptions named = roles.options();
     int colon = service == null ? -1 : colonOf(service);
-    String obstacle = cache ? DatapathKind.XDP.obstacle() : "";
-    if (!obstacle.isEmpty()) {
-      throw BadFile.whole("--cache", obstacle, "leave it out");
-    }
     AttachedSettings settings = settings();
     OwnCode.requireLive(settings.sample());
     boolean needsDisks = durable || settings.sample().ownProtocol() != null;
@@ -204,7 +197,7 @@ final class AttachVerb implements Callable<Integer>, Checkable {
             ? Durability.DURABLE
             : Durability.VOLATILE,
         electionNs,
-        cache,
+        !throughSwitches,
         variant(settings));
   }
 
@@ -220,10 +213,6 @@ final class AttachVerb implements Callable<Integer>, Checkable {
           "--link-delay " + Units.time(linkDelayNs),
           "is out of range",
           "write at most " + Units.time(LINK_DELAY_NS_MAX));
-    }
-    if (linkDelayNs > 0 && cache) {
-      throw BadFile.whole(
-          "--link-delay", "the cache would forward frames past it", "leave --cache out");
     }
     Baseline wanted = baseline.baseline();
     if (wanted != Baseline.SWITCHES && ownServers) {

@@ -178,7 +178,7 @@ final class SweepOptions {
                 .flatMap(List::stream)
                 .anyMatch(each -> each.contains(PROTOCOL_KEY) || each.contains(OwnCode.PROTOCOL));
     // Only Paxos has a fast path, which would flatter it.
-    if ((live || mininet) && hasOwnProtocol && !options.contains(Experiment.NO_FAST_PATH)) {
+    if (live && hasOwnProtocol && !options.contains(Experiment.NO_FAST_PATH)) {
       options.add(Experiment.NO_FAST_PATH);
     }
     return options;

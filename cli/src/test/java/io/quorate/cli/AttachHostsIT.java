@@ -25,6 +25,20 @@ final class AttachHostsIT extends BesideMininet {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "most_frames_go_past_unless_the_user_wants_to_watch",
+        "three_of_four_switches_vote",
+        "a_slow_link_limits_the_rate",
+        "a_flow_of_the_user_drops_our_frames",
+        "several_client_hosts_have_one_history",
+        "a_port_with_another_xdp_program"
+      })
+  void framesGoPastTheSwitches(String name) throws IOException, InterruptedException {
+    python(CASES.resolve("test_past_switches.py"), "PastSwitches.test_" + name);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "Routes.test_no_reply_passes_the_vote",
         "Routes.test_a_link_goes_down_and_up",
         "Routes.test_a_rule_that_comes_first_is_refused",

@@ -44,7 +44,6 @@ final class AttachIT extends BesideMininet {
         "InAScript.test_restarted_server",
         "InAScript.test_the_logs_clock",
         "InAScript.test_redis",
-        "InAScript.test_the_kernel_leaves_overlapping_requests_to_batches",
         "InAScript.test_pcap4j",
         "InAScript.test_long_datagrams",
         "InAScript.test_faults_of_hosts",

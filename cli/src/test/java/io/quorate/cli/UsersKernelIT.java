@@ -30,6 +30,7 @@ final class UsersKernelIT {
       strings = {
         "the_kernel_answers_a_live_run",
         "the_readme_on_shaped_links_beside_iperf",
+        "a_request_needs_no_packet_out_and_no_upcall",
         "faults_with_a_controller",
         "faults_without_a_controller",
         "apparmor"

@@ -307,11 +307,6 @@ final class SimulatedFastPath implements LoadedProgram, InterpretedProgram.Kerne
   }
 
   @Override
-  public boolean mayFeed() {
-    return true;
-  }
-
-  @Override
   public int interfaceTo(Host host) {
     return SWITCH_INTERFACE + 1 + hosts.indexOf(host);
   }

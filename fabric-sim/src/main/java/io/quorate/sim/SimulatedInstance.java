@@ -3,6 +3,7 @@ package io.quorate.sim;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
+import io.quorate.fabric.fastpath.FastPathChoice;
 import io.quorate.fabric.fastpath.FastPathCounts;
 import io.quorate.fabric.fastpath.JournalEntry.Fate;
 import io.quorate.fabric.plan.Programs;
@@ -302,8 +303,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     HostSetup hosts = setup.hosts();
     boolean isDeterministic = hosts != null && hosts.deterministic() != null;
     if (assignment.mayLoadProgram()
-        && SwitchInstance.mayUseFastPath(fabric, name(), !isDeterministic)
-        && SwitchInstance.fastPathObstacle(fabric, !isDeterministic).isEmpty()) {
+        && FastPathChoice.of(fabric, name(), isDeterministic, false).isLoaded()) {
       ByteBuffer memory = programMemory == null ? SimulatedFastPath.newMemory() : programMemory;
       programMemory = memory;
       ToLongFunction<Host> sockets =

@@ -21,7 +21,7 @@ import java.util.List;
  * @param servicePort its UDP port
  * @param durability what a replica at least still knows after a crash
  * @param electionNs the shortest election timeout; 0 to derive it from the links
- * @param cache whether frames between the replicas are forwarded by an XDP cache
+ * @param cache false sends all frames through the switches
  * @param variant the baseline, and the delay that is added to the links
  */
 public record AttachOptions(

@@ -18,6 +18,7 @@ import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.Teardown;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.xdp.CachedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,7 +102,7 @@ public final class AttachedFabric implements Deployment {
       attached.tree = discovery.tree();
       attached.ordered = new OrderedLinks(shell, fabric, needsOrder);
       try {
-        attached.build(options.cache(), PinnedRoutes.of(discovery));
+        attached.build(options.cache(), PinnedRoutes.of(discovery), listener);
       } catch (TopologyException e) {
         discovery.tree().close();
         attached.orderedLinks().close();
@@ -124,7 +125,7 @@ public final class AttachedFabric implements Deployment {
 
   // ---------------------------------------------------------------- coming and going
 
-  private void build(boolean hasCache, List<PinnedRoutes> routes) {
+  private void build(boolean hasCache, List<PinnedRoutes> routes, AttachListener listener) {
     try {
       RunUser.closeToOthers(directory);
       Files.createDirectories(RunFile.LOGS.in(directory));
@@ -145,7 +146,9 @@ public final class AttachedFabric implements Deployment {
     routes.forEach(each -> each.install(shell, undo -> remember(state.with(undo))));
     orderedLinks().secure(links(), this::namespace, undo -> remember(state.with(undo)));
     tree().publishIn(directory, links().trunks());
-    remember(state.readyNow(hasCache ? links().cacheable(fabric) : Map.of()));
+    remember(
+        state.readyNow(
+            hasCache ? AttachedCaches.of(fabric, links(), ports, ovs, listener::tell) : Map.of()));
   }
 
   /** Undoes {@link #up} and returns whether there was anything. Throws if its owner still runs. */
@@ -400,11 +403,8 @@ public final class AttachedFabric implements Deployment {
   }
 
   @Override
-  public synchronized List<String> cachedInterfaces(String switchName) {
-    List<String> links = state.cached().get(switchName);
-    return links == null
-        ? List.of()
-        : Stream.concat(links.stream(), Stream.of(ports.port(switchName))).toList();
+  public synchronized CachedPorts cachedPorts(String switchName) {
+    return state.caches().getOrDefault(switchName, CachedPorts.NONE);
   }
 
   @Override

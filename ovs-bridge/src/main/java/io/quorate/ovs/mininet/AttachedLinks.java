@@ -1,9 +1,7 @@
 package io.quorate.ovs.mininet;
 
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.LinkPorts;
-import io.quorate.fabric.Switch;
 import io.quorate.ovs.mininet.Mininet.FoundHost;
 import io.quorate.ovs.mininet.Mininet.Port;
 import io.quorate.ovs.mininet.Mininet.Trunk;
@@ -90,22 +88,14 @@ public final class AttachedLinks {
     return trunks;
   }
 
-  /**
-   * By switch, its ports to other switches that can have an XDP cache. The cache would hide a
-   * host's frames from the recorder, and would bypass a queueing discipline.
-   */
-  Map<String, List<String>> cacheable(Fabric fabric) {
-    Map<String, List<String>> cacheable = new LinkedHashMap<>();
-    for (Switch each : fabric.switches()) {
-      cacheable.put(
-          each.name(),
-          fabric.switchLinks().stream()
-              .flatMap(link -> bothEnds(link.name()).stream())
-              .filter(end -> end.node.equals(each.name()) && !end.device.shaped())
-              .map(end -> end.device.name())
-              .toList());
-    }
-    return cacheable;
+  /** The interfaces with which the fabric's links end at a switch. */
+  List<String> portsOf(String switchName) {
+    return ends.values().stream()
+        .flatMap(List::stream)
+        .filter(end -> !end.atHost && end.node.equals(switchName))
+        .map(end -> end.device.name())
+        .distinct()
+        .toList();
   }
 
   /** The port by which a host's packets enter the fabric: its own, or its router's. */

@@ -7,6 +7,7 @@ import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.xdp.CachedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
  * Lists what an attachment creates. It is written first and deleted last, so that a crash leaves
  * nothing unaccounted for.
  *
- * @param cached by switch, the ports of its links that get an XDP cache; empty for no cache
+ * @param caches by switch; empty if all frames go through the switches
  */
 record AttachedState(
     RunningProcess owner,
@@ -28,7 +29,7 @@ record AttachedState(
     List<RunningProcess> processes,
     boolean ready,
     List<String> interfacesDown,
-    Map<String, List<String>> cached,
+    Map<String, CachedPorts> caches,
     List<RoutedClient> routed,
     List<Diversion> diversions,
     Map<String, PortNumbers> numbers,
@@ -63,7 +64,7 @@ record AttachedState(
     hosts = List.copyOf(hosts);
     processes = List.copyOf(processes);
     // Older files lack these fields.
-    cached = cached == null ? Map.of() : Map.copyOf(cached);
+    caches = caches == null ? Map.of() : Map.copyOf(caches);
     interfacesDown = interfacesDown == null ? List.of() : List.copyOf(interfacesDown);
     routed = routed == null ? List.of() : List.copyOf(routed);
     diversions = diversions == null ? List.of() : List.copyOf(diversions);
@@ -99,7 +100,7 @@ record AttachedState(
         processes,
         ready,
         interfacesDown,
-        cached,
+        caches,
         routed,
         all,
         numbers,
@@ -116,7 +117,7 @@ record AttachedState(
         processes,
         ready,
         interfacesDown,
-        cached,
+        caches,
         routed,
         diversions,
         numbers,
@@ -133,14 +134,14 @@ record AttachedState(
         processes,
         ready,
         interfacesDown,
-        cached,
+        caches,
         routed,
         diversions,
         numbers,
         undo);
   }
 
-  AttachedState readyNow(Map<String, List<String>> cachedPorts) {
+  AttachedState readyNow(Map<String, CachedPorts> chosen) {
     return new AttachedState(
         owner,
         ovsDirectory,
@@ -148,7 +149,7 @@ record AttachedState(
         processes,
         true,
         interfacesDown,
-        cachedPorts,
+        chosen,
         routed,
         diversions,
         numbers,
@@ -164,7 +165,7 @@ record AttachedState(
         processes,
         ready,
         interfaces,
-        cached,
+        caches,
         routed,
         diversions,
         numbers,
@@ -183,7 +184,7 @@ record AttachedState(
         all,
         ready,
         interfacesDown,
-        cached,
+        caches,
         routed,
         diversions,
         numbers,

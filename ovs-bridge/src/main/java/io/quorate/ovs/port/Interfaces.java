@@ -17,8 +17,10 @@ public final class Interfaces implements AutoCloseable {
       new SendBatch(
           socket, PortOptions.defaults().withFrameBytesMax(FRAME_BYTES_MAX), new RawPortCounters());
 
-  /** Its frames skip queueing disciplines and captures, as those that XDP redirects do. */
-  public Interfaces() {
+  /**
+   * From now on its frames skip queueing disciplines and captures, as those that XDP redirects do.
+   */
+  public void bypassQueues() {
     var _ = socket.set(PacketSocket.SOL_PACKET, PACKET_QDISC_BYPASS, 1);
   }
 

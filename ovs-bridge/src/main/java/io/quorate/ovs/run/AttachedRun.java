@@ -278,6 +278,8 @@ public final class AttachedRun {
     GroupProgress progress = faults.progress();
     Map<Integer, Long> slots = progress.nextSlots();
     boolean calm = problems.isEmpty() && outside.obstacle().isEmpty() && progress.haveCaughtUp();
+    // The user's clients may go on, so the logs must be newer than what the switches claim of them.
+    HostVerdict said = hostVerdict();
     Recordings.awaitFlushed(attached);
     if (attached.isPresent()) {
       var _ = counters.writeFlows(directory);
@@ -285,7 +287,6 @@ public final class AttachedRun {
     outside.close();
     PortRecorder.Recorded recorded = ports.stop();
     Recordings.copy(attached, directory);
-    HostVerdict said = hostVerdict();
     boolean settled = calm && slots.equals(progress.nextSlots());
     Map<String, String> figures = load == null ? new LinkedHashMap<>() : load.figures();
     List<History> ofClients =
@@ -295,7 +296,7 @@ public final class AttachedRun {
     AttachedHistory observed = new AttachedHistory(plan, application(), recorded, ofClients);
     figures.putIfAbsent(Label.OPERATIONS.word(), observed.operations());
     figures.put(Label.SLOTS.word(), progress.positions());
-    figures.computeIfAbsent(Label.FAST_PATH.word(), _ -> progress.fastPath());
+    figures.remove(Label.FAST_PATH.word());
     figures.put(
         Label.FAULTS.word(), Long.toString(faults.player().injected() + outside.faults().size()));
     figures.putAll(faults.player().figures(attached.fabric()));

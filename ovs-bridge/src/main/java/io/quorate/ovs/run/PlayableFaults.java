@@ -113,12 +113,6 @@ public final class PlayableFaults {
             link.name() + " leads to a service host, which must get each request once and in order",
             "name another link, or use --deterministic");
       }
-      boolean cached =
-          attached.fabric().switchLinks().contains(link)
-              && !attached.cachedInterfaces(link.a()).isEmpty();
-      if (cached && !(fault instanceof Fault.LinkDown)) {
-        return refused("the cache would forward frames past it", "leave --cache out");
-      }
     }
     return Optional.empty();
   }

@@ -3,7 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
-import io.quorate.fabric.switchcontrol.SwitchInstance;
+import io.quorate.fabric.fastpath.FastPathChoice;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortException;
 import io.quorate.ovs.topology.Deployment;
@@ -22,38 +22,33 @@ record FastPathAccess(@Nullable KernelProgram program, int serviceIndex, String 
   /** Call it with privileges. */
   static FastPathAccess open(Deployment site, String switchName, LaunchOptions options) {
     List<Fabric> services = site.fabric().perService();
-    // On shared switches, the process may not enter the hosts' namespaces to watch them.
-    boolean mayFeed = !options.hosts().isDeterministic() && !site.isShared();
     String obstacle = "";
     for (int index = 0; index < services.size(); index++) {
-      Fabric service = services.get(index);
-      if (SwitchInstance.mayUseFastPath(service, switchName, mayFeed)) {
-        obstacle = obstacle(site, service, options, mayFeed);
-        if (obstacle.isEmpty()) {
-          return attach(site, switchName, index, mayFeed);
-        }
+      FastPathChoice choice =
+          FastPathChoice.of(
+              services.get(index), switchName, options.hosts().isDeterministic(), site.isShared());
+      if (choice.isLoaded()) {
+        String ofStart = obstacle(site, switchName, options);
+        return ofStart.isEmpty()
+            ? attach(site, switchName, index)
+            : new FastPathAccess(null, -1, ofStart);
       }
+      obstacle = choice.obstacle().isEmpty() ? obstacle : choice.obstacle();
     }
     return new FastPathAccess(null, -1, obstacle);
   }
 
-  private static String obstacle(
-      Deployment site, Fabric service, LaunchOptions options, boolean mayFeed) {
-    String ofFabric = SwitchInstance.fastPathObstacle(service, mayFeed);
-    if (!ofFabric.isEmpty()) {
-      return ofFabric;
-    } else if (!options.fastPath()) {
+  /** What only a live fabric can lack. */
+  private static String obstacle(Deployment site, String switchName, LaunchOptions options) {
+    if (!options.fastPath()) {
       return "it is turned off";
     } else if (options.key() != null) {
       return "it cannot authenticate frames";
     }
-    return !site.isShared() && site.cachedInterfaces(site.switches().getFirst().name()).isEmpty()
-        ? "it needs --datapath xdp"
-        : "";
+    return site.cachedPorts(switchName).all().isEmpty() ? "it needs --datapath xdp" : "";
   }
 
-  private static FastPathAccess attach(
-      Deployment site, String switchName, int serviceIndex, boolean mayFeed) {
+  private static FastPathAccess attach(Deployment site, String switchName, int serviceIndex) {
     KernelProgram program;
     try {
       program =
@@ -61,15 +56,14 @@ record FastPathAccess(@Nullable KernelProgram program, int serviceIndex, String 
               site.switchNamespace(),
               () ->
                   KernelProgram.attach(
-                      site.processInterface(switchName), site.paxosInterface(switchName), mayFeed));
+                      site.processInterface(switchName), site.paxosInterface(switchName)));
     } catch (PortException refused) {
       return new FastPathAccess(null, -1, String.valueOf(refused.getMessage()));
     }
     Fabric service = site.fabric().perService().get(serviceIndex);
     String obstacle = "";
     for (Host host : service.hosts()) {
-      if (mayFeed
-          && service.service().delivery() == Service.Delivery.PACKETS
+      if (service.service().delivery() == Service.Delivery.PACKETS
           && service.serves(host)
           && host.attachedTo().equals(switchName)) {
         try {

@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
  * is never output.
  *
  * <p>If the switch's cache would forward a packet to its host, the packet is written to the host's
- * port instead, which needs no confirmation; the programs are told if the port refuses it. For the
- * loop's thread only.
+ * port instead, which needs no confirmation; the programs are told if a port of ours refuses it.
+ * For the loop's thread only.
  */
 final class HostDelivery {
 
@@ -48,7 +48,7 @@ final class HostDelivery {
 
   private final OpenFlowSwitch connection;
   private final FlowCache cache;
-  private final boolean counts;
+  private final boolean isOurs;
   private final Executor loop;
   private final Runnable inDoubt;
   private final Map<String, Integer> ports = new LinkedHashMap<>();
@@ -67,7 +67,8 @@ final class HostDelivery {
   /**
    * Creates the delivery path of one switch.
    *
-   * @param counts whether flows count the packets; false on shared switches
+   * @param isOurs false on a user's switch, whose flows do not count the packets, and whose links
+   *     may lose them
    * @param inDoubt runs on the loop when it is unknown which packets were delivered
    */
   HostDelivery(
@@ -75,10 +76,10 @@ final class HostDelivery {
       PortNumbers numbers,
       OpenFlowSwitch connection,
       FlowCache cache,
-      boolean counts,
+      boolean isOurs,
       Executor loop,
       Runnable inDoubt) {
-    this.counts = counts;
+    this.isOurs = isOurs;
     this.cache = cache;
     this.connection = connection;
     this.loop = loop;
@@ -104,7 +105,7 @@ final class HostDelivery {
 
   private FrameOut packetOut(Packet packet) {
     Bytes frame = Bytes.of(packet.frame());
-    return counts
+    return isOurs
         ? new FrameOut(packet.port(), COUNTED, frame)
         : new FrameOut(Ports.NONE, toPort(packet.port()), frame);
   }
@@ -121,7 +122,7 @@ final class HostDelivery {
     if (!direct.isEmpty()) {
       direct.forEach(packet -> cache.send(packet.port(), packet.frame()));
       direct.clear();
-      if (cache.flush() > 0) {
+      if (cache.flush() > 0 && isOurs) {
         inDoubt.run();
       }
     }

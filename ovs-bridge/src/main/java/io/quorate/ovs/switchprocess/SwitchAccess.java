@@ -13,6 +13,7 @@ import io.quorate.ovs.port.Reception;
 import io.quorate.ovs.server.PortSockets;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.xdp.CachedPorts;
 import io.quorate.ovs.xdp.XdpCache;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,7 +53,7 @@ record SwitchAccess(
   static SwitchAccess open(Deployment site, String switchName, LaunchOptions options) {
     Path keyFile = options.key();
     GroupKey key = keyFile == null ? null : GroupKey.read(keyFile);
-    List<String> cached = site.cachedInterfaces(switchName);
+    CachedPorts cached = site.cachedPorts(switchName);
     Map<String, PortSockets> hosts =
         ServicePort.of(site.fabric()).stream()
             .filter(each -> each.host().attachedTo().equals(switchName))
@@ -69,7 +70,7 @@ record SwitchAccess(
                     site.processInterface(switchName),
                     fastPath.program() == null ? port : port.withEtherTypes(NO_FRAMES)),
                 key,
-                cached.isEmpty() ? null : XdpCache.load(cached),
+                cached.all().isEmpty() ? null : XdpCache.load(cached),
                 fastPath,
                 hosts,
                 options.hosts().hasStreams() ? KernelEdge.open(site, switchName) : null,

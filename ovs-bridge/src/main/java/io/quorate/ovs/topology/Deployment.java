@@ -6,6 +6,7 @@ import io.quorate.fabric.machines.Part;
 import io.quorate.openflow.OpenFlowSwitch;
 import io.quorate.openflow.OpenFlowVersion;
 import io.quorate.openflow.SwitchSettings;
+import io.quorate.ovs.xdp.CachedPorts;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +49,7 @@ public interface Deployment {
   String paxosInterface(String switchName);
 
   /** The ports onto which a switch's process loads an XDP cache; empty for no cache. */
-  List<String> cachedInterfaces(String switchName);
+  CachedPorts cachedPorts(String switchName);
 
   /** The file of the network namespace in which the switches' ports are. */
   Path switchNamespace();

@@ -14,6 +14,7 @@ import io.quorate.openflow.SwitchTables;
 import io.quorate.ovs.link.LinkControl;
 import io.quorate.ovs.link.LinkProcess;
 import io.quorate.ovs.port.SocketBuffers;
+import io.quorate.ovs.xdp.CachedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -386,10 +387,10 @@ public final class LiveFabric implements Deployment {
   }
 
   @Override
-  public List<String> cachedInterfaces(String switchName) {
+  public CachedPorts cachedPorts(String switchName) {
     return datapath() == DatapathKind.XDP
-        ? List.copyOf(names.ports(switchName).values())
-        : List.of();
+        ? CachedPorts.of(List.copyOf(names.ports(switchName).values()))
+        : CachedPorts.NONE;
   }
 
   /** Non-fatal problems of the build, one line each. */

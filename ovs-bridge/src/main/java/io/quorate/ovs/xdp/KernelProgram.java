@@ -40,7 +40,6 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
   private final RingBuffer bell;
   private final int watcher;
   private final int switchInterface;
-  private final boolean mayFeed;
   private final byte[] kick = new byte[Ethernet.HEADER_BYTES + 46];
 
   /** By the name of each host that the program watches, the switch's interface to it. */
@@ -48,9 +47,7 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
 
   private int spins;
 
-  private KernelProgram(
-      Bpf bpf, Interfaces interfaces, String processEnd, String switchEnd, boolean mayFeed) {
-    this.mayFeed = mayFeed;
+  private KernelProgram(Bpf bpf, Interfaces interfaces, String processEnd, String switchEnd) {
     this.bpf = bpf;
     this.interfaces = interfaces;
     this.switchInterface = interfaces.index(switchEnd);
@@ -107,12 +104,13 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
    *
    * @throws PortException if the kernel refuses, or the program is not safe on this processor
    */
-  public static KernelProgram attach(String processEnd, String switchEnd, boolean mayFeed) {
+  public static KernelProgram attach(String processEnd, String switchEnd) {
     requireOrderedGate(System.getProperty("os.arch"));
     Interfaces interfaces = new Interfaces();
+    interfaces.bypassQueues();
     Bpf bpf = new Bpf();
     try {
-      return new KernelProgram(bpf, interfaces, processEnd, switchEnd, mayFeed);
+      return new KernelProgram(bpf, interfaces, processEnd, switchEnd);
     } catch (PortException e) {
       bpf.close();
       interfaces.close();
@@ -161,11 +159,6 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
   /** Names the switch's interface to a host. */
   public void connect(String host, String interfaceName) {
     ports.computeIfPresent(host, (_, _) -> interfaces.index(interfaceName));
-  }
-
-  @Override
-  public boolean mayFeed() {
-    return mayFeed;
   }
 
   @Override

@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,7 +45,9 @@ public final class XdpCache implements AutoCloseable {
    * An entry in the map, with what this process has sent by it, and what was taken of all counts.
    */
   private static final class Entry {
-    final byte[] key;
+    /** Null if only this process forwards by the entry. */
+    final byte @Nullable [] key;
+
     final CachedAction action;
     final int egress;
     final AtomicLong sentPackets = new AtomicLong();
@@ -51,7 +55,7 @@ public final class XdpCache implements AutoCloseable {
     long takenPackets;
     long takenBytes;
 
-    Entry(byte[] key, CachedAction action, int egress) {
+    Entry(byte @Nullable [] key, CachedAction action, int egress) {
       this.key = key;
       this.action = action;
       this.egress = egress;
@@ -64,11 +68,12 @@ public final class XdpCache implements AutoCloseable {
   }
 
   private final Bpf bpf;
+  private final CachedPorts chosen;
   private final Interfaces interfaces;
   private final int map;
   private final MemorySegment deadline;
 
-  /** The indexes of the interfaces that run the program, by name. */
+  /** The indexes of the chosen interfaces, by name. */
   private final Map<String, Integer> attached = new HashMap<>();
 
   /** The same by OpenFlow port. */
@@ -79,8 +84,9 @@ public final class XdpCache implements AutoCloseable {
 
   private final List<CountedFlow> counted = new ArrayList<>();
 
-  private XdpCache(Bpf bpf, List<String> names) {
+  private XdpCache(Bpf bpf, CachedPorts chosen) {
     this.bpf = bpf;
+    this.chosen = chosen;
     this.map =
         bpf.createHashMap(
             CacheProgram.KEY_BYTES, CacheProgram.VALUE_BYTES, CacheEntries.ENTRIES_MAX);
@@ -88,11 +94,18 @@ public final class XdpCache implements AutoCloseable {
     this.deadline = bpf.share(variable, Long.BYTES);
     int program = bpf.loadXdp("quorate_cache", CacheProgram.instructions(map, variable));
     try (Interfaces present = new Interfaces()) {
-      names.forEach(name -> attached.put(name, present.index(name)));
+      chosen.all().forEach(name -> attached.put(name, present.index(name)));
     }
     attached.values().removeIf(index -> index == 0);
-    attached.forEach((name, index) -> bpf.attachXdp(program, index, name));
+    attached.forEach((name, index) -> {
+      if (chosen.intercepted().contains(name)) {
+        bpf.attachXdp(program, index, name);
+      }
+    });
     this.interfaces = new Interfaces();
+    if (chosen.onlyTo().isEmpty()) {
+      interfaces.bypassQueues();
+    }
   }
 
   /**
@@ -101,10 +114,10 @@ public final class XdpCache implements AutoCloseable {
    *
    * @throws PortException if the kernel refuses
    */
-  public static XdpCache load(List<String> interfaceNames) {
+  public static XdpCache load(CachedPorts ports) {
     Bpf bpf = new Bpf();
     try {
-      return new XdpCache(bpf, interfaceNames);
+      return new XdpCache(bpf, ports);
     } catch (PortException e) {
       bpf.close();
       throw e;
@@ -122,7 +135,7 @@ public final class XdpCache implements AutoCloseable {
       return "the XDP cache needs Linux 5.19 or later, not " + release;
     }
     try {
-      load(List.of()).close();
+      load(CachedPorts.NONE).close();
       return "";
     } catch (PortException e) {
       return String.valueOf(e.getMessage()).split("; ", 2)[0];
@@ -148,12 +161,14 @@ public final class XdpCache implements AutoCloseable {
     shut();
     Map<Integer, Integer> mtus = new HashMap<>();
     Map<Integer, Integer> cached = new HashMap<>();
+    Map<Integer, String> names = new HashMap<>();
     synchronized (this) {
       for (SwitchPort port : ports) {
         // An interface of the same name may have replaced the one that has the program.
         int index = interfaces.index(port.name());
         if (attached.getOrDefault(port.name(), -1) == index) {
           cached.put(port.number(), index);
+          names.put(port.number(), port.name());
           mtus.put(index, interfaces.mtuBytes(port.name()));
         }
       }
@@ -163,23 +178,36 @@ public final class XdpCache implements AutoCloseable {
             .filter(port -> port.isLive(true))
             .map(SwitchPort::number)
             .collect(Collectors.toSet());
-    replace(CacheEntries.of(tables, cached.keySet(), live, moreTypes), cached, mtus);
+    replace(
+        CacheEntries.of(tables, cached.keySet(), live, moreTypes),
+        cached,
+        mtus,
+        (from, to) -> chosen.redirects(names.getOrDefault(from, ""), names.getOrDefault(to, "")));
   }
 
   private synchronized void replace(
-      Map<CacheKey, CachedAction> next, Map<Integer, Integer> cached, Map<Integer, Integer> mtus) {
+      Map<CacheKey, CachedAction> next,
+      Map<Integer, Integer> cached,
+      Map<Integer, Integer> mtus,
+      BiPredicate<Integer, Integer> redirects) {
     collect();
-    entries.values().forEach(entry -> bpf.remove(map, entry.key));
+    entries.values().stream()
+        .map(entry -> entry.key)
+        .filter(Objects::nonNull)
+        .forEach(key -> bpf.remove(map, key));
     entries = Map.of();
 
     indexes.putAll(cached);
     Map<CacheKey, Entry> installed = new HashMap<>();
     next.forEach((key, action) -> {
       int egress = index(action.port());
-      Entry entry = new Entry(CacheProgram.key(key, index(key.port())), action, egress);
-      bpf.put(
-          map, entry.key, CacheProgram.value(key, action, egress, mtus.getOrDefault(egress, 0)));
-      installed.put(key, entry);
+      byte[] inKernel = null;
+      if (redirects.test(key.port(), action.port())) {
+        inKernel = CacheProgram.key(key, index(key.port()));
+        bpf.put(
+            map, inKernel, CacheProgram.value(key, action, egress, mtus.getOrDefault(egress, 0)));
+      }
+      installed.put(key, new Entry(inKernel, action, egress));
     });
     entries = installed;
   }
@@ -254,9 +282,11 @@ public final class XdpCache implements AutoCloseable {
 
   private void collect() {
     for (Entry entry : entries.values()) {
-      ByteBuffer value =
-          ByteBuffer.wrap(bpf.get(map, entry.key, CacheProgram.VALUE_BYTES))
-              .order(ByteOrder.LITTLE_ENDIAN);
+      byte[] stored =
+          entry.key == null
+              ? new byte[CacheProgram.VALUE_BYTES]
+              : bpf.get(map, entry.key, CacheProgram.VALUE_BYTES);
+      ByteBuffer value = ByteBuffer.wrap(stored).order(ByteOrder.LITTLE_ENDIAN);
       long packets =
           entry.sentPackets.get() + value.getLong(CacheProgram.PACKETS) - entry.takenPackets;
       long bytes = entry.sentBytes.get() + value.getLong(CacheProgram.BYTES) - entry.takenBytes;

@@ -23,6 +23,8 @@
  *       last half second of it.
  *   <li><b>The switch's process uses them too.</b> It writes a frame that an entry would pass on
  *       unchanged to that entry's port, and not to its own.
+ *   <li><b>On a user's switch,</b> the program forwards only to the process's port, and the process
+ *       sends through the other ports' queues ({@link io.quorate.ovs.xdp.CachedPorts}).
  *   <li>Frames with one entry stay in order. They can overtake frames that wait for the switch,
  *       which includes their own predecessors at the moment when the cache opens.
  * </ul>

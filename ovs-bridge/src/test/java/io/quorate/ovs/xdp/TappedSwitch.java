@@ -103,7 +103,8 @@ final class TappedSwitch implements AutoCloseable {
   /** A shut cache of the switch's present tables. */
   XdpCache loadCache() {
     List<String> ports = List.copyOf(live.names().ports(name).values());
-    XdpCache cache = NetworkNamespace.callIn(live.switchNamespace(), () -> XdpCache.load(ports));
+    XdpCache cache =
+        NetworkNamespace.callIn(live.switchNamespace(), () -> XdpCache.load(CachedPorts.of(ports)));
     cache.install(connection.readTables(), connection.ports(), List.of(0x7a41L));
     return cache;
   }

@@ -37,7 +37,7 @@ final class TwinProgram implements InterpretedProgram.Kernel, AutoCloseable {
   private static final int INTERFACE = 1_240;
   private static final int UNTIL_NS = 1_248;
 
-  private final KernelProgram kernel = KernelProgram.attach("process", "switch", true);
+  private final KernelProgram kernel = KernelProgram.attach("process", "switch");
   private final Interfaces interfaces = new Interfaces();
   private final RawPort intoSwitch = RawPorts.open(PortKind.FFM, "switch", PortOptions.defaults());
   private final RawPort atHost = RawPorts.open(PortKind.FFM, "host", PortOptions.defaults());

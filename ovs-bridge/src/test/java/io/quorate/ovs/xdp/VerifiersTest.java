@@ -42,7 +42,7 @@ final class VerifiersTest {
     private InGuest() {}
 
     static void main() {
-      XdpCache.load(List.of()).close();
+      XdpCache.load(CachedPorts.NONE).close();
       try (Bpf bpf = new Bpf()) {
         KernelProgram.verify(bpf);
       }

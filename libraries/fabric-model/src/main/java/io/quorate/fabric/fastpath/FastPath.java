@@ -2,7 +2,6 @@ package io.quorate.fabric.fastpath;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.Service;
 import io.quorate.fabric.fastpath.JournalEntry.Fate;
 import io.quorate.fabric.fastpath.SharedMemory.Template;
 import io.quorate.fabric.fastpath.SharedMemory.Word;
@@ -120,13 +119,8 @@ public final class FastPath {
     PaxosGroup group = parts.fabric().group();
     this.bulkNs = Math.min(BULK_NS, group.electionTicksMin() * group.tickNs() / 2);
     this.activeNs = driver.nowNs() - IDLE_NS;
-    PaxosTerms.Use use =
-        parts.hosts() == null
-            ? PaxosTerms.Use.MACHINE
-            : parts.hosts().site().isStepped || !program.mayFeed()
-                ? PaxosTerms.Use.FEEDS
-                : PaxosTerms.Use.PACKETS;
-    ServiceHosts side = use == PaxosTerms.Use.PACKETS ? parts.hosts() : null;
+    ServiceHosts side = parts.hosts();
+    assert side == null || !side.site().isStepped : "only the process can number steps";
     OrderedPackets packets = side == null ? null : side.packets();
     this.hosts =
         side == null || packets == null ? null : new HostTerms(side, packets, memory, program);
@@ -140,28 +134,10 @@ public final class FastPath {
     this.paxos =
         replica == null || group.durability() == Durability.DURABLE
             ? null
-            : new PaxosTerms(replica, memory, sessions, use, driver.nowNs());
+            : new PaxosTerms(replica, memory, sessions, side != null, driver.nowNs());
     begin();
     this.firstTaken = taken;
     this.firstLost = memory.get(Word.LOST);
-  }
-
-  /** Why a fabric with one service has no fast path; empty if it may have one. */
-  public static String obstacle(Fabric fabric, boolean mayFeed) {
-    if (fabric.group().hasOwnProtocol()) {
-      return "it runs only Paxos";
-    }
-    int others = fabric.group().members().size() - 1;
-    if (others < 2 || others > SharedMemory.PEERS_MAX) {
-      return "it is for groups of 3 to " + (SharedMemory.PEERS_MAX + 1) + " members";
-    }
-    if (Ethernet.HEADER_BYTES + Ethernet.TAG_BYTES + fabric.mtuBytes() > Bytecode.FRAME_BYTES_MAX) {
-      return "it is for an MTU of up to 1,500 bytes";
-    }
-    return fabric.group().durability() == Durability.DURABLE
-            && (!mayFeed || fabric.service().delivery() != Service.Delivery.PACKETS)
-        ? "a durable member's vote waits for its disk"
-        : "";
   }
 
   // ---------------------------------------------------------------- the start

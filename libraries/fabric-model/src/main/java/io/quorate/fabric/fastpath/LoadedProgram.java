@@ -61,9 +61,6 @@ public interface LoadedProgram {
   /** The number of the interface at the switch's end of the Paxos port. */
   int switchInterface();
 
-  /** False if only the process can give requests to the hosts, as on shared switches. */
-  boolean mayFeed();
-
   /** The number of the switch's interface to this host; 0 unless the program watches the host. */
   int interfaceTo(Host host);
 }

@@ -15,20 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Tells the program what a volatile replica would do in phase 2. */
 final class PaxosTerms {
 
-  /** What becomes of a chosen value. */
-  enum Use {
-    /** The process executes it, and only the leader's client waits for that. */
-    MACHINE,
-    /** The process of each member gives it to hosts that the program may not feed. */
-    FEEDS,
-    /** The program can give it to the hosts. */
-    PACKETS
-  }
-
   /** Packets get lost on their way to the leader, so their sequences have gaps. */
   private static final int PACKETS_LEAP = 1 << 10;
 
-  /** Where the process uses the values, it proposes for so long after requests have overlapped. */
+  /** For a state machine, the process proposes for so long after requests have overlapped. */
   private static final long REST_NS = 2_000_000;
 
   private static final int HAS_VALUE = 24;
@@ -37,7 +27,9 @@ final class PaxosTerms {
   private final Replica replica;
   private final SharedMemory memory;
   private final SessionCache sessions;
-  private final Use use;
+
+  /** False for a state machine, which the process executes while only the leader's client waits. */
+  private final boolean feedsHosts;
 
   /** The sessions that have had a delivery since the last terms. */
   private long[] delivered = new long[64];
@@ -48,16 +40,16 @@ final class PaxosTerms {
   private Routine.@Nullable Round written;
   private boolean isUrgent;
 
-  PaxosTerms(Replica replica, SharedMemory memory, SessionCache sessions, Use use, long nowNs) {
+  PaxosTerms(
+      Replica replica, SharedMemory memory, SessionCache sessions, boolean feedsHosts, long nowNs) {
     this.replica = replica;
     this.routine = new Routine(replica);
     this.memory = memory;
     this.sessions = sessions;
-    this.use = use;
+    this.feedsHosts = feedsHosts;
     this.restEndNs = nowNs;
-    boolean isWhole = use == Use.PACKETS;
-    memory.put(Word.LEAP, isWhole ? PACKETS_LEAP : 1);
-    memory.put(Word.IN_FLIGHT_MAX, isWhole ? replica.config().limits().inFlightSlots() : 1);
+    memory.put(Word.LEAP, feedsHosts ? PACKETS_LEAP : 1);
+    memory.put(Word.IN_FLIGHT_MAX, feedsHosts ? replica.config().limits().inFlightSlots() : 1);
   }
 
   void delivered(Effect.Deliver delivery) {
@@ -88,7 +80,7 @@ final class PaxosTerms {
    */
   int write(long nowNs, boolean isBacklogFull) {
     // The program finishes each request of a burst before the next, so only deliveries show one.
-    if (use != Use.PACKETS && replica.isLeader() && (deliveredCount > 1 || routine.isCrowded())) {
+    if (!feedsHosts && replica.isLeader() && (deliveredCount > 1 || routine.isCrowded())) {
       restEndNs = nowNs + REST_NS; // Batches are cheaper, since the process must run anyway.
     }
     writeSessions();
@@ -105,10 +97,7 @@ final class PaxosTerms {
     memory.put(Word.NEXT_SLOT, terms.proposesIn());
     memory.put(Word.FROM_SLOT, replica.nextSlot());
     memory.put(Word.END_SLOT, terms.endSlot());
-    isUrgent =
-        use == Use.FEEDS
-            || (ballot.leads() ? use == Use.MACHINE : ballot.hasNonVoters())
-            || lacksValue();
+    isUrgent = (ballot.leads() ? !feedsHosts : ballot.hasNonVoters()) || lacksValue();
     return SharedMemory.LEARNS | (ballot.leads() ? SharedMemory.PROPOSES : SharedMemory.VOTES);
   }
 
@@ -138,7 +127,7 @@ final class PaxosTerms {
     memory.put(Word.QUORUM, ballot.quorum());
     memory.put(Word.PEER_COUNT, ballot.peers().size());
     // Nobody waits for a state machine's followers, so their processes tell each other later.
-    memory.put(Word.TELLS_ALL, use != Use.MACHINE && ballot.tellsAll());
+    memory.put(Word.TELLS_ALL, feedsHosts && ballot.tellsAll());
     for (int index = 0; index < ballot.peers().size(); index++) {
       Routine.Peer peer = ballot.peers().get(index);
       int at = SharedMemory.PEERS + SharedMemory.PEER_BYTES * index;

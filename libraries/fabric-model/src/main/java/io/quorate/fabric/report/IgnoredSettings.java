@@ -13,8 +13,8 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.fastpath.FastPathChoice;
 import io.quorate.fabric.switchprogram.ProtocolCode;
-import io.quorate.paxos.Durability;
 import io.quorate.spi.Feature;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -214,11 +214,17 @@ public record IgnoredSettings(
   }
 
   private List<Row> ofOptions() {
-    boolean hasFastPath =
-        fabric.services().stream()
-            .anyMatch(each ->
-                each.group().durability() == Durability.VOLATILE
-                    || each.service().delivery() == Service.Delivery.PACKETS);
+    List<FastPathChoice> choices =
+        fabric.perService().stream()
+            .map(each ->
+                FastPathChoice.of(
+                    each,
+                    each.group().leader(),
+                    has(Circumstance.DETERMINISTIC),
+                    driver == Driver.ATTACHED))
+            .toList();
+    String why =
+        choices.isEmpty() ? "a plain network has no members" : choices.getFirst().obstacle();
     List<String> noFastPath = named("--no-fast-path", has(Circumstance.NO_FAST_PATH));
     return List.of(
         new Row(
@@ -233,7 +239,10 @@ public record IgnoredSettings(
             concat(
                 named("--no-record", has(Circumstance.NO_RECORD)),
                 named("--raw-port", has(Circumstance.RAW_PORT)))),
-        new Row(!hasFastPath, "a durable state machine has no fast path", noFastPath));
+        new Row(
+            choices.stream().noneMatch(FastPathChoice::isLoaded),
+            "there is no fast path; " + why,
+            noFastPath));
   }
 
   private boolean isLive() {

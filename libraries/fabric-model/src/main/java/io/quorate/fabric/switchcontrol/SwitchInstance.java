@@ -1,10 +1,7 @@
 package io.quorate.fabric.switchcontrol;
 
 import io.quorate.base.program.LogDisk;
-import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.breach.ServiceFailure;
 import io.quorate.fabric.fastpath.FastPath;
@@ -357,21 +354,6 @@ public final class SwitchInstance {
   }
 
   // ---------------------------------------------------------------- the fast path
-
-  /** Why a fabric with one service has no fast path; empty if it may have one. */
-  public static String fastPathObstacle(Fabric fabric, boolean mayFeed) {
-    return FastPath.obstacle(fabric, mayFeed);
-  }
-
-  /** True if the switch is a member, or wraps clients' packets as they are. */
-  public static boolean mayUseFastPath(Fabric fabric, String switchName, boolean mayFeed) {
-    return fabric.group().node(switchName) > 0
-        || (fabric.service().delivery() == Service.Delivery.PACKETS
-            && mayFeed
-            && fabric.hosts().stream()
-                .anyMatch(each ->
-                    each.role() == Host.Role.CLIENT && each.attachedTo().equals(switchName)));
-  }
 
   /** Lets a program run ahead of this instance until it stops. Call it before {@link #boot}. */
   void runBehind(LoadedProgram program, FastPath.Driver behind) {
