@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The services that {@link LiveTable} compares. Each is started by {@code quorate live up} and
@@ -110,14 +111,21 @@ final class LiveContenders implements AutoCloseable {
                 Server.on(firstHost(live), live.fabric().service().udpPort())));
   }
 
-  /** On the hosts of a setup with packets, as a checkout runs it with this option. */
-  Entrant memcached(Path by, Setup setup, String option) {
+  /** On the hosts of a setup with packets, as a checkout runs it with these options. */
+  Entrant memcached(Path by, Setup setup, String options) {
     return enter(
         setup.title.replace("packets", "memcached")
             + " "
-            + option
+            + options
             + (by.equals(checkout) ? "" : ", other checkout"),
-        () -> launch(by, text(by, setup), "--server", MEMCACHED + "$SERVICE_PORT", option),
+        () ->
+            launch(
+                by,
+                text(by, setup),
+                Stream.concat(
+                        Stream.of("--server", MEMCACHED + "$SERVICE_PORT"),
+                        Stream.of(options.split(" ")))
+                    .toArray(String[]::new)),
         live -> new ClientCodec.Memcached(Server.of(live.fabric().service())));
   }
 

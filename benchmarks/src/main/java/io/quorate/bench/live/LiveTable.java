@@ -252,6 +252,15 @@ public final class LiveTable {
 
   private void fastPath() {
     compare(Setup.VOLATILE, contenders.inSwitches(Setup.VOLATILE, "--no-fast-path"));
+    withAndWithout(Setup.THREE_HOSTS, "--no-deterministic");
+    withAndWithout(Setup.DURABLE_THREE_HOSTS, "--no-deterministic");
+    withAndWithout(Setup.THREE_HOSTS, "--deterministic");
+  }
+
+  private void withAndWithout(Setup setup, String mode) {
+    compare(
+        contenders.memcached(ROOT, setup, mode),
+        contenders.memcached(ROOT, setup, mode + " --no-fast-path"));
   }
 
   /** What is left without the fast path, or without any XDP; and the fast path's share. */
